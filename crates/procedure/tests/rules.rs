@@ -16,7 +16,8 @@
 //! type, the signers (`chair+tsb`, or `ben/delegate` for another role than the
 //! usual one) and the fields that differ from the sample of that type in
 //! `samples`. `@signed`, `@at` and `@expires` are times of the record itself.
-//! `32 times` before a line makes 32 records of it, with their numbers for `%`.
+//! `32 times` before a line makes 32 records of it, with their numbers for `%`,
+//! and the number before for `^`.
 //! `show` and a subject is no record: it says how many the chain of the subject
 //! has, and a field of its state.
 //! `UPDATE=1` writes the outcomes anew, to be read before they are committed.
@@ -63,7 +64,8 @@ impl Block {
         let lines = self.head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
         lines.flat_map(|line| match line.split_once(" times ") {
             Some((count, line)) => {
-                (1..=count.parse().unwrap()).map(|at: usize| line.replace('%', &at.to_string())).collect()
+                let numbered = |at: usize| line.replace('%', &at.to_string()).replace('^', &(at - 1).to_string());
+                (1..=count.parse().unwrap()).map(numbered).collect()
             }
             None => vec![line.to_owned()],
         })

@@ -300,8 +300,12 @@ fn check_confirmation(act: &mut Act<'_>, body: &KeyRecover, participant: &Partic
     if let Some(organization) = &participant.organization {
         let subject = act.organization_subject(&organization.0)?;
         let is_secretariat = organization == &act.group()?.secretariat;
-        let has_key = act.require::<Organization>(&subject)?.keys.is_held();
-        could_confirm = (has_key && !is_secretariat).then_some(organization);
+        let keys = act.require::<Organization>(&subject)?.keys;
+        // The secretariat gives a first key alone, and a thief of its key would confirm with that one.
+        let first = keys.periods().first().map(|period| period.from.0);
+        let is_newer = participant.keys.periods().last().map(|period| period.from.0) < first;
+        let is_doubtful = is_newer && Edition::Two <= act.context().edition;
+        could_confirm = (keys.is_held() && !is_secretariat && !is_doubtful).then_some(organization);
     }
     match (act.signed_as(Capacity::Organization), could_confirm) {
         (Some(signatory), Some(organization)) if signatory.who == organization.0 => Ok(signatory.who.clone()),

@@ -20,7 +20,7 @@ use crate::{
     },
     rules,
     state::{
-        people::{Ending, Organization, SpareKeys, WaitingKeys},
+        people::{Ending, Keys, Organization, SpareKeys, WaitingKeys},
         validators::Validators,
     },
     validators,
@@ -47,6 +47,9 @@ pub const WAIT_MS: u64 = 14 * DAY_MS;
 
 /// How long confirmed keys wait, so that no wait runs out while the ledger stands still.
 pub const CONFIRMED_MS: u64 = DAY_MS;
+
+/// The most keys of an organisation whose surety and operators vouch for another: a thief may have used up its own share.
+const RESTORED_MAX: usize = 2 * Keys::MAX;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
@@ -92,8 +95,7 @@ enum Force {
 /// The state of the organisation's spare keys.
 fn spare_keys(act: &mut Act<'_>, who: &Name) -> Result<(Subject, SpareKeys), Stop> {
     let organization = act.organization_subject(who)?;
-    let subject = Subject::parse(&format!("{organization}/keys"));
-    let subject = subject.ok_or(RecordRefusal::Unknown(organization))?;
+    let subject = SpareKeys::subject(who).ok_or(RecordRefusal::Unknown(organization))?;
     let state = act.load::<SpareKeys>(&subject)?.unwrap_or_default();
     Ok((subject, state))
 }
@@ -139,7 +141,9 @@ pub(crate) fn replace(act: &mut Act<'_>) -> Result<(), Stop> {
     if let Some(from) = from {
         organization.keys.end(None, from, Ending::Replaced);
         behind.spares.end(None, from, Ending::Replaced);
-        if !organization.keys.add(&body.key.0, from) || !behind.spares.add(&body.spare.0, from) {
+        let most = if force == Force::LaterAndSuspends { RESTORED_MAX } else { Keys::MAX };
+        if !organization.keys.add_up_to(most, &body.key.0, from) || !behind.spares.add_up_to(most, &body.spare.0, from)
+        {
             return Err(RecordRefusal::Full(subject).into());
         }
     }
@@ -177,14 +181,14 @@ fn force(act: &mut Act<'_>, who: &Name, organization: &Organization, behind: &Sp
     }
     let surety = surety_of(organization);
     let is_vouched = act.signed_as(surety).is_some();
-    let operators = act.signed_as(Capacity::Operator).cloned();
-    if let Some(operator) = &operators {
+    let has_operators = act.signed_as(Capacity::Operator).is_some();
+    if has_operators {
         if act.signatories().iter().any(|signatory| signatory.capacity == Capacity::Operator && signatory.who == *who) {
-            return Err(RecordRefusal::NotYours { who: operator.who.clone() }.into());
+            return Err(RecordRefusal::NotYours { who: who.clone() }.into());
         }
         validators::check_operators(act, &validators.present)?;
     }
-    match (spare.is_some(), own.is_some(), is_vouched, operators.is_some()) {
+    match (spare.is_some(), own.is_some(), is_vouched, has_operators) {
         (true, true, _, _) | (true, _, true, _) => Ok(Force::Now),
         (false, true, true, _) => Ok(Force::Later),
         (false, false, true, true) => Ok(Force::LaterAndSuspends),
@@ -212,7 +216,7 @@ fn confirm(
     who: &Name,
 ) -> Result<Option<Moment>, Refusal> {
     let now = asked.asked.0;
-    if let Some(waiting) = behind.waiting.as_ref().filter(|waiting| waiting.from.is_none_or(|from| now < from.0)) {
+    if let Some(waiting) = behind.waiting_at(now) {
         let is_same = waiting.key == asked.key
             && waiting.spare == asked.spare
             && waiting.vouching == asked.vouching
@@ -261,10 +265,7 @@ pub(crate) fn withdraw(act: &mut Act<'_>) -> Result<(), Stop> {
     let mut organization = act.require::<Organization>(&subject)?;
     let (spare_subject, mut behind) = spare_keys(act, &body.who.0)?;
     let (now, signer) = (act.time(), act.actor()?.who);
-    let is_its = |waiting: &WaitingKeys| {
-        waiting.vouching.contains(&Text(signer.clone())) && waiting.from.is_none_or(|from| now < from.0)
-    };
-    if !behind.waiting.as_ref().is_some_and(is_its) {
+    if !behind.waiting_at(now).is_some_and(|waiting| waiting.vouching.contains(&Text(signer.clone()))) {
         return Err(RecordRefusal::NotYours { who: signer }.into());
     }
     take_back(&mut organization, &mut behind, now);

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_core::{Digest, MemberKey, Moment, Name};
+use plenary_core::{Digest, MemberKey, Moment, Name, Subject};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -204,8 +204,14 @@ impl Keys {
     /// Adds a key in force from `from` on; false if it was there before or they are too many.
     #[must_use]
     pub fn add(&mut self, key: &MemberKey, from: Moment) -> bool {
+        self.add_up_to(Self::MAX, key, from)
+    }
+
+    /// The same for a holder who may have `most` keys.
+    #[must_use]
+    pub(crate) fn add_up_to(&mut self, most: usize, key: &MemberKey, from: Moment) -> bool {
         let key = key.to_string();
-        if Self::MAX <= self.0.len() || self.0.iter().any(|period| period.key == key) {
+        if most <= self.0.len() || self.0.iter().any(|period| period.key == key) {
             return false;
         }
         self.0.push(KeyPeriod { key, from: Text(from), end: None });
@@ -456,4 +462,16 @@ pub struct WaitingKeys {
     pub asked: Text<Moment>,
     /// When they come into force, once they were confirmed.
     pub from: Option<Text<Moment>>,
+}
+
+impl SpareKeys {
+    /// The subject, for the organisation `who`.
+    pub fn subject(who: &Name) -> Option<Subject> {
+        Subject::parse(&format!("organization/{who}/keys"))
+    }
+
+    /// The new keys that are not in force at `time`, and can still be stopped.
+    pub fn waiting_at(&self, time: Moment) -> Option<&WaitingKeys> {
+        self.waiting.as_ref().filter(|waiting| waiting.from.is_none_or(|from| time < from.0))
+    }
 }
