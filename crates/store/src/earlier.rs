@@ -7,6 +7,7 @@
 use std::path::Path;
 
 use plenary_core::{
+    Genesis, RecordFile,
     block::{Block, Header, Height, TreeHead},
     checkpoint::Checkpoint,
     entry::{RecordEntry, Seal},
@@ -14,7 +15,8 @@ use plenary_core::{
 };
 use plenary_procedure::{
     execute::{self, Base as _, ExecuteError, Head, Ledger},
-    state::validators::Seat,
+    state::validators::{Seat, Validators},
+    validators::continuation::LedgerContinue,
 };
 
 use crate::{
@@ -101,15 +103,26 @@ impl EarlierLedger {
         Ok(Some((Block { header, records }, certificate)))
     }
 
-    fn header(&self, view: &View<'_>, seal: &Seal, log: TreeHead, records: &[Vec<u8>]) -> Result<Header, Error> {
-        let validators = execute::validators(view).map_err(|error| match error {
+    /// The validators of the block at `height`; the one with which a ledger continues another names its own.
+    fn validators(&self, view: &View<'_>, height: Height, records: &[Vec<u8>]) -> Result<Validators, Error> {
+        if self.ledger.begins_at(height) {
+            let file = records.first().and_then(|bytes| RecordFile::parse(bytes).ok());
+            let line =
+                file.as_ref().and_then(|file| LedgerContinue::line_of(file.record(), &self.ledger.id_at(height)));
+            let genesis = line.and_then(|line| Genesis::from_line(line.as_bytes()).ok());
+            return genesis.as_ref().map(Validators::founded).ok_or(Error::Unsound("a break has no genesis line"));
+        }
+        execute::validators(view).map_err(|error| match error {
             ExecuteError::Base(error) => error,
             ExecuteError::Refused(_) | ExecuteError::Unsound(_) | ExecuteError::Edition(_) => {
                 Error::Unsound("it has no validators")
             }
-        })?;
-        let epoch = validators.at(seal.height);
-        let seat = seal.proposer.as_ref().and_then(|name| epoch.seat(name));
+        })
+    }
+
+    fn header(&self, view: &View<'_>, seal: &Seal, log: TreeHead, records: &[Vec<u8>]) -> Result<Header, Error> {
+        let validators = self.validators(view, seal.height, records)?;
+        let seat = seal.proposer.as_ref().and_then(|name| validators.at(seal.height).seat(name));
         let proposer = seat.and_then(Seat::validator_key).ok_or(Error::Unsound("a block's proposer has no seat"))?;
         Ok(Header {
             version: Header::VERSION,

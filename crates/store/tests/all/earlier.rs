@@ -2,8 +2,10 @@
 
 use std::fs;
 
+use plenary_core::{Moment, RecordFile, entry::RecordEntry};
+use plenary_procedure::execute;
 use plenary_store::{Column, EarlierLedger, Evidence, Store};
-use plenary_tests::ledger::Validators;
+use plenary_tests::ledger::{Ledger, Validators};
 use tempfile::tempdir;
 
 use crate::{
@@ -57,4 +59,26 @@ fn every_block_and_proof_is_read_and_nothing_is_written() {
     let store = Store::open(&anew).unwrap();
     commit(&store, &[]);
     assert!(!EarlierLedger::find(&path).unwrap().unwrap().has(&store.head()).unwrap());
+}
+
+/// Its proposer has no seat before it.
+#[test]
+fn the_block_that_continues_a_ledger_is_read() {
+    let before = Ledger::found(Validators::of_vectors(&["a"]));
+    let Ledger { ledger, memory, .. } =
+        before.continued("a", Validators { origin: "ledger.example/2", ..Validators::of_vectors(&["b"]) });
+    let directory = tempdir().unwrap();
+    let path = |name: &str| directory.path().join(name);
+    let found = |name| Store::create(&path(name), &ledger, &execute::genesis(&ledger).unwrap()).unwrap();
+    let file = RecordEntry::split(&memory.entries[2]).unwrap().file;
+    let record = RecordFile::parse(file).unwrap().verify().unwrap();
+    let (store, proposer) = (found("ledger"), ledger.genesis().validators[0].key);
+    let proposal = execute::propose(&ledger, &store.view().unwrap(), proposer, Moment::LAST, &[&record]);
+    let (block, delta) = proposal.unwrap().block.unwrap();
+    store.commit(&block, &certificate(&block), &delta).unwrap();
+    drop(store);
+    state(&raw(&path("ledger")), "layout", &2_u64.to_be_bytes());
+
+    let earlier = EarlierLedger::find(&path("ledger")).unwrap().unwrap();
+    assert_eq!(earlier.block_after(&found("anew").view().unwrap()).unwrap().unwrap().0, block);
 }
