@@ -11,6 +11,7 @@
     reason = "a simulation that goes wrong may panic; overflow is checked in all profiles"
 )]
 
+mod activation;
 mod adversary;
 mod checks;
 mod disk;

@@ -68,6 +68,17 @@ fn validators_change_under_all_kinds_of_faults() {
     assert!(changed * 10 >= count * 8, "only {changed} of {count} runs came to the last epoch");
 }
 
+/// One validator lacks the second edition: it stops before it, and catches up once it has another program.
+#[test]
+fn the_rules_change_under_all_kinds_of_faults() {
+    let quiet = survive(&Plan::quiet(1, 4, 40).with_activation());
+    assert_eq!((quiet.halts, quiet.restarts), (1, 1), "{quiet:?}");
+    let (first, count) = (number("SEED", 0), number("SEEDS", 40));
+    let plan = |seed| Plan::from_seed(seed, number("HEIGHTS", 40)).with_activation();
+    let halted: u64 = (first..first + count).map(|seed| u64::from(0 < survive(&plan(seed)).halts)).sum();
+    assert!(count / 3 <= halted, "the others went on without it in {halted} of {count} runs alone");
+}
+
 #[test]
 fn the_same_seed_has_the_same_trace() {
     for seed in [2, 11, 131] {

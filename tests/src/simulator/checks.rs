@@ -36,6 +36,9 @@ pub enum Violation {
     /// A restarted node does not hold what it had committed.
     #[error("node {0} lost height {1}")]
     Lost(usize, Height),
+    /// A node took a block that its program has not got the rules for.
+    #[error("node {0} judged height {1} by other rules")]
+    OtherRules(usize, Height),
     /// An honest node gave up.
     #[error("node {0} gave up: {1}")]
     GaveUp(usize, String),

@@ -9,7 +9,7 @@ use plenary_core::{
     record::{RecordFile, VerifiedRecord},
     time::Moment,
 };
-use plenary_procedure::execute::{self, Delta, Ledger, memory::Memory};
+use plenary_procedure::execute::{self, Delta, ExecuteError, Ledger, memory::Memory};
 
 /// Records whose signatures were looked at, so that each is verified once in a run and not once in a node.
 #[derive(Debug, Default)]
@@ -30,7 +30,10 @@ pub(crate) fn build(
     time: Moment,
     candidates: &[&VerifiedRecord],
 ) -> Option<(Block, Delta)> {
-    execute::propose(ledger, base, proposer, time, candidates).unwrap().block
+    match execute::propose(ledger, base, proposer, time, candidates) {
+        Err(ExecuteError::Edition(_)) => None,
+        proposal => proposal.unwrap().block,
+    }
 }
 
 /// What `block` changes on `base`, unless it is refused.

@@ -37,13 +37,18 @@ pub fn secret(validator: usize) -> SigningKey {
 
 /// A ledger of so many validators.
 pub fn found(validators: usize) -> Founding {
+    found_with(validators, Clock::Wall)
+}
+
+/// The same with this clock.
+pub(crate) fn found_with(validators: usize, clock: Clock) -> Founding {
     let genesis = Genesis {
         authorities: vec![Authority {
             who: name("tsb"),
             role: name("secretariat"),
             key: MemberKey::of(&secret_of("secretariat")),
         }],
-        clock: Clock::Wall,
+        clock,
         grace_s: 600,
         heartbeat_s: HEARTBEAT_S,
         notice: None,

@@ -9,12 +9,16 @@ use plenary_consensus::{
 };
 use plenary_core::{
     block::{Block, BlockId, Header, Height},
+    genesis,
     hash::Digest,
     keys::ValidatorKey,
     record::VerifiedRecord,
     time::Moment,
 };
-use plenary_procedure::execute::{self, Delta, memory::Memory};
+use plenary_procedure::{
+    execute::{self, Delta, Ledger, memory::Memory},
+    values::Edition,
+};
 
 use super::{
     disk::{Crash, Disk},
@@ -39,6 +43,8 @@ pub(crate) struct Node {
     pub(crate) face: Option<usize>,
     /// Whether the checks apply.
     pub(crate) honest: bool,
+    /// The ledger, with the editions of the rules that its program has.
+    pub(crate) ledger: Ledger,
     pub(crate) replica: Option<Replica>,
     /// How often it was started; what belongs to an earlier life is void.
     pub(crate) life: u32,
@@ -72,6 +78,7 @@ impl Node {
             key,
             face,
             honest,
+            ledger: founding.ledger.clone(),
             replica: None,
             life: 0,
             disk: Disk::new(journal::blank(owner).unwrap(), JOURNAL_BYTES),
@@ -85,6 +92,11 @@ impl Node {
             wake_ms: 0,
             target: None,
         }
+    }
+
+    /// Whether its program lacks an edition of the rules.
+    pub(crate) fn is_older(&self) -> bool {
+        self.ledger.newest() < Edition::NEWEST
     }
 
     /// The height of the last block in the store.
@@ -127,7 +139,12 @@ impl Node {
         };
         let config = Config {
             ledger,
-            clock: Clock::Wall { bound_ms: BOUND_MS, heartbeat_ms: founding.ledger.heartbeat_ms() },
+            clock: match founding.ledger.genesis().clock {
+                genesis::Clock::Wall => {
+                    Clock::Wall { bound_ms: BOUND_MS, heartbeat_ms: founding.ledger.heartbeat_ms() }
+                }
+                genesis::Clock::Replay => Clock::Replay,
+            },
             timeouts: Timeouts::default(),
         };
         let (mut replica, mut effects) = Replica::start(config, Some(self.secret.clone()), start, self.clock(now_ms));
@@ -140,7 +157,7 @@ impl Node {
     }
 
     /// Ends this life. A commit under way may have reached the disk.
-    pub(crate) fn crash(&mut self, founding: &Founding, known: &mut Known, how: Crash, random: &mut Random) {
+    pub(crate) fn crash(&mut self, known: &mut Known, how: Crash, random: &mut Random) {
         self.life += 1;
         self.replica = None;
         self.writer = None;
@@ -148,17 +165,17 @@ impl Node {
         self.pool.clear();
         self.disk.crash(how, random);
         if self.committing.is_some() && random.chance(500_000) {
-            self.store(founding, known);
+            self.store(known);
         }
         self.committing = None;
         self.deltas.clear();
     }
 
     /// The block that was to be committed is on the disk. It may not have been executed in this life.
-    pub(crate) fn store(&mut self, founding: &Founding, known: &mut Known) {
+    pub(crate) fn store(&mut self, known: &mut Known) {
         let (block, certificate) = self.committing.take().unwrap();
         let delta = self.deltas.remove(&block.id());
-        let delta = delta.or_else(|| executor::execute(&self.state, &founding.ledger, &block, known)).unwrap();
+        let delta = delta.or_else(|| executor::execute(&self.state, &self.ledger, &block, known)).unwrap();
         self.pool.retain(|id, _| !delta.records.contains_key(id));
         self.state.take(delta);
         self.deltas.clear();

@@ -89,6 +89,8 @@ pub struct Plan {
     pub cut: Cut,
     /// Whether validators change three times: one is replaced, one added, one removed. There are four at first.
     pub succession: bool,
+    /// Whether the second edition of the rules comes into force, which the last validator lacks until the calm.
+    pub activation: bool,
 }
 
 impl Plan {
@@ -117,6 +119,7 @@ impl Plan {
             trial: Trial::Chaos,
             cut: Cut::Nothing,
             succession: false,
+            activation: false,
         }
     }
 
@@ -137,6 +140,7 @@ impl Plan {
             trial: Trial::Chaos,
             cut: Cut::Nothing,
             succession: false,
+            activation: false,
         }
     }
 
@@ -145,11 +149,21 @@ impl Plan {
         Self { validators: 4, liars: self.liars.into_iter().take(1).collect(), succession: true, ..self }
     }
 
+    /// The same faults while the rules change.
+    pub fn with_activation(self) -> Self {
+        Self { activation: true, ..self }
+    }
+
     /// The command that runs this seed again.
     pub fn command(&self) -> String {
         let Self { seed, heights, .. } = self;
+        let test = match (self.succession, self.activation) {
+            (true, _) => "validators_change",
+            (_, true) => "the_rules_change",
+            (false, false) => "one_seed",
+        };
         format!(
-            "SEED={seed} HEIGHTS={heights} cargo test --release -p plenary-tests --test simulation one_seed -- --nocapture"
+            "SEED={seed} SEEDS=1 HEIGHTS={heights} cargo test --release -p plenary-tests --test simulation {test} -- --nocapture"
         )
     }
 }

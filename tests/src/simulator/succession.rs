@@ -183,7 +183,7 @@ fn change(ledger: &Ledger, state: &Memory, (present, names): (&Epoch, &[usize]),
 }
 
 /// A record of the one organisation that runs all validators.
-fn record(ledger: &Ledger, record_type: &str, body: &serde_json::Value, signed: Moment) -> VerifiedRecord {
+pub(crate) fn record(ledger: &Ledger, record_type: &str, body: &serde_json::Value, signed: Moment) -> VerifiedRecord {
     let body: Object = body.as_object().unwrap().clone();
     let record = Record {
         at: signed,

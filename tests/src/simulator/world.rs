@@ -5,12 +5,15 @@ use std::{collections::BTreeMap, sync::Arc};
 use plenary_consensus::{DoubleSignRequest, Effect, Input, Message, Round, Verdict, wire};
 use plenary_core::{
     block::{Block, Height},
+    genesis::Clock,
     hash::Digest,
     record::VerifiedRecord,
     time::Moment,
 };
+use plenary_procedure::values::Edition;
 
 use super::{
+    activation,
     adversary::Babbler,
     checks::{Checks, Violation},
     disk::Crash,
@@ -57,6 +60,8 @@ pub struct Outcome {
     pub epoch: u64,
     /// How often a node was started again.
     pub restarts: u32,
+    /// How often a node stopped before rules that it lacks.
+    pub halts: u32,
     /// How many contradictions were proven.
     pub accusations: u32,
     /// How long the ledger took to go on after the chaos.
@@ -109,7 +114,7 @@ pub fn run(plan: &Plan) -> Outcome {
 
 impl<'a> World<'a> {
     fn new(plan: &'a Plan) -> Self {
-        let founding = founding::found(plan.validators);
+        let founding = founding::found_with(plan.validators, if plan.activation { Clock::Replay } else { Clock::Wall });
         let new = |validator, face, honest| Node::new(&founding, validator, face, honest);
         let mut nodes = Vec::new();
         let newcomers = if plan.succession { succession::NEWCOMERS } else { 0 };
@@ -119,6 +124,9 @@ impl<'a> World<'a> {
                 Some(Liar::Silent | Liar::Babbler) => nodes.push(new(validator, None, false)),
                 Some(Liar::TwoFaced) => nodes.extend([0, 1].map(|face| new(validator, Some(face), false))),
             }
+        }
+        if plan.activation {
+            nodes.last_mut().unwrap().ledger = founding.ledger.clone().judged_up_to(Edition::One);
         }
         let honest = nodes.iter().filter(|node| node.honest).map(|node| node.key).collect();
         let mut checks = Checks::new(&founding, honest);
@@ -147,6 +155,7 @@ impl<'a> World<'a> {
                 round: Round::FIRST,
                 epoch: 0,
                 restarts: 0,
+                halts: 0,
                 accusations: 0,
                 first_after_calm_ms: None,
                 violation: None,
@@ -202,6 +211,10 @@ impl<'a> World<'a> {
             self.network.calm();
             for node in 0..self.nodes.len() {
                 self.draw_clock(node);
+                if self.nodes[node].is_older() {
+                    self.nodes[node].crash(&mut self.known, Crash::Process, &mut self.random);
+                    self.nodes[node].ledger = self.founding.ledger.clone();
+                }
                 if self.nodes[node].honest && self.nodes[node].replica.is_none() {
                     self.start(node)?;
                 }
@@ -304,7 +317,7 @@ impl<'a> World<'a> {
             let mortal = self.calm_since.is_none() && self.nodes[node].face.is_none() && !remains;
             if mortal && self.random.chance(self.plan.crash) {
                 let how = *self.random.pick(&[Crash::Process, Crash::Power, Crash::Power]);
-                self.nodes[node].crash(&self.founding, &mut self.known, how, &mut self.random);
+                self.nodes[node].crash(&mut self.known, how, &mut self.random);
                 let delay = self.random.between(1, 3_000);
                 self.after(delay, Event::Restart { node });
                 return Ok(());
@@ -352,6 +365,9 @@ impl<'a> World<'a> {
                 if honest {
                     self.checks.committed(&block, &certificate)?;
                 }
+                if self.nodes[node].is_older() && activation::begins() <= block.header.time {
+                    return Err(Violation::OtherRules(node, block.header.height));
+                }
                 self.note(node, block.id().digest().as_bytes());
                 self.nodes[node].committing = Some((block, certificate));
                 let delay = self.random.between(1, 10);
@@ -374,6 +390,10 @@ impl<'a> World<'a> {
                 if honest { self.checks.accused(&evidence) } else { Ok(()) }
             }
             Effect::Silenced(why) if honest => Err(Violation::GaveUp(node, format!("{why:?}"))),
+            Effect::Halted(_) if self.nodes[node].is_older() => {
+                self.outcome.halts += 1;
+                Ok(())
+            }
             Effect::Halted(why) if honest => Err(Violation::GaveUp(node, format!("{why:?}"))),
             Effect::Silenced(_) | Effect::Halted(_) => Ok(()),
         }
@@ -453,7 +473,7 @@ impl<'a> World<'a> {
             (false, true) => 1,
             (false, false) => RECORDS_MAX,
         });
-        let built = executor::build(&state.state, &self.founding.ledger, state.key, time, &candidates);
+        let built = executor::build(&state.state, &state.ledger, state.key, time, &candidates);
         let block = built.filter(|_| !barren).map(|(block, delta)| {
             state.deltas.insert(block.id(), delta);
             Arc::new(block)
@@ -467,7 +487,7 @@ impl<'a> World<'a> {
         let state = &mut self.nodes[node];
         let life = state.life;
         let mut verdict = Verdict::Refused;
-        if let Some(delta) = executor::execute(&state.state, &self.founding.ledger, block, &mut self.known) {
+        if let Some(delta) = executor::execute(&state.state, &state.ledger, block, &mut self.known) {
             state.deltas.insert(block.id(), delta);
             let leaves_out = self.random.chance(self.plan.leaves_out);
             verdict = if leaves_out { Verdict::LeavesOut } else { Verdict::Accepted };
@@ -490,7 +510,7 @@ impl<'a> World<'a> {
         if state.life != life || state.committing.is_none() {
             return Ok(());
         }
-        state.store(&self.founding, &mut self.known);
+        state.store(&mut self.known);
         let height = state.height();
         self.outcome.epoch = self.outcome.epoch.max(state.state.head.epoch);
         let next = state.set_after(2);
@@ -542,18 +562,27 @@ impl<'a> World<'a> {
         self.after(wait, Event::Record);
         self.succeed();
         let taken = self.nodes.iter().map(|node| node.state.records.len()).max().unwrap_or_default();
-        if self.records.len() > taken + RECORDS_WAITING_MAX {
+        // An edition is announced before anything else, so that its notice is long enough.
+        let waiting_max = if self.plan.activation && taken == 0 { 0 } else { RECORDS_WAITING_MAX };
+        if self.records.len() > taken + waiting_max {
             return Ok(());
         }
+        let (ledger, sent) = (&self.founding.ledger, self.records.len());
         let signed = Moment::from_ms(founding::GENESIS_MS + 1_000 + self.now_ms).unwrap();
-        let organization = format!("o{}", self.records.len());
-        let record = Arc::new(founding::record(&self.founding.ledger, &organization, signed));
+        self.spread(match self.plan.activation {
+            true => activation::record(ledger, sent),
+            false => founding::record(ledger, &format!("o{sent}"), signed),
+        });
+        Ok(())
+    }
+
+    fn spread(&mut self, record: VerifiedRecord) {
+        let record = Arc::new(record);
         self.records.push(Arc::clone(&record));
         for node in 0..self.nodes.len() {
             let delay = self.random.between(1, 30 * self.plan.delay_ms);
             self.after(delay, Event::Gossip { node, record: Arc::clone(&record) });
         }
-        Ok(())
     }
 
     /// The operator looks at the tallest node, and sends what is next on the way to other validators.
@@ -570,13 +599,7 @@ impl<'a> World<'a> {
             return;
         }
         self.sent = (what, self.now_ms);
-        for record in records.into_iter().map(Arc::new) {
-            self.records.push(Arc::clone(&record));
-            for node in 0..self.nodes.len() {
-                let delay = self.random.between(1, 30 * self.plan.delay_ms);
-                self.after(delay, Event::Gossip { node, record: Arc::clone(&record) });
-            }
-        }
+        records.into_iter().for_each(|record| self.spread(record));
     }
 
     fn gossip(&mut self, node: usize, record: Arc<VerifiedRecord>) -> Result<(), Violation> {
