@@ -2,12 +2,14 @@
 
 use std::{
     cell::RefCell,
+    collections::BTreeSet,
     fs,
     ops::ControlFlow,
     path::{Path, PathBuf},
-    process::Command,
+    process::{Command, Stdio},
 };
 
+use plenary_cli::commands::testnet::network::{Testnet, VALIDATORS};
 use plenary_node::{
     Progress,
     error::NodeError,
@@ -23,10 +25,10 @@ use serde_json::Value;
 use crate::machine::Machine;
 
 /// The home, which its `make.sh` explains.
-const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/stored/layout-2.tar.gz");
+const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/stored/layout-2.tar.xz");
 
-/// Where a power cut ends what was written last, in bytes from one case to the next.
-const STEP: usize = 1_999;
+/// At how many places a power cut ends what was written last.
+const CUTS: usize = 20;
 
 /// Unpacks the network of the released program where `testnet up` looks for one; gives the home of its one node.
 fn unpack(machine: &Machine) -> Home {
@@ -108,8 +110,8 @@ fn whatever_ends_an_upgrade_the_next_start_goes_on() {
     let expected = inspect(&home, &mut look).unwrap();
     check(&machine, &home, &expected, "nothing happened");
     let (made, killed) = (stores(&home), killed.into_inner());
-    assert_eq!((killed.len(), expected.store.blocks), (5, 5));
-    for (block, left) in killed.iter().enumerate() {
+    assert!(40 < killed.len() && u64::try_from(killed.len()) == Ok(expected.store.blocks));
+    for (block, left) in killed.iter().enumerate().rev().step_by(2) {
         assert!(left[0] == released[0], "block {block}: the ledger of the earlier version was changed");
         put(&home, left);
         check(&machine, &home, &expected, &format!("killed after block {block}"));
@@ -118,7 +120,7 @@ fn whatever_ends_an_upgrade_the_next_start_goes_on() {
     // What a power cut leaves of the last of these: its log ends anywhere.
     let last = killed.last().unwrap();
     let (log, bytes) = last[1].1.iter().find(|(file, _)| file.extension().is_some_and(|it| it == "log")).unwrap();
-    for end in (0..bytes.len()).step_by(STEP) {
+    for end in (0..bytes.len()).step_by(bytes.len() / CUTS) {
         put(&home, last);
         fs::write(log, &bytes[..end]).unwrap();
         check(&machine, &home, &expected, &format!("only {end} bytes were on the disk"));
@@ -169,6 +171,73 @@ fn a_ledger_that_cannot_be_taken_over_stays_as_it_is() {
 
     // The backup that the released program made is still of use.
     machine.must(&format!("backup restore {} --home restored", machine.network().join("backup").display()));
+}
+
+/// The node observes, so that no further block gives the proofs another head.
+#[test]
+fn receipts_and_dossiers_are_those_that_the_released_program_gave() {
+    let machine = Machine::new();
+    let node = unpack(&machine).path().display().to_string();
+    Testnet::open(&machine.network()).unwrap().settle_ports().unwrap();
+    let mut running =
+        machine.command(&format!("start --observer --home {node}")).stderr(Stdio::null()).spawn().unwrap();
+    fs::write(machine.node("secretariat").join("pid"), running.id().to_string()).unwrap();
+    machine.until(&format!("status --home {node}"), "final up to block");
+    let listed = answer(&machine.must(&format!("records list --limit 100 --json --home {node}")).data);
+    let types: BTreeSet<&str> =
+        listed["items"].as_array().unwrap().iter().map(|it| it["type"].as_str().unwrap()).collect();
+    assert!(40 <= types.len(), "{types:?}");
+
+    let given = machine.network().join("given");
+    fs::create_dir(machine.path("given")).unwrap();
+    for file in fs::read_dir(&given).unwrap() {
+        let name = file.unwrap().file_name().into_string().unwrap();
+        let (what, kind) = name.rsplit_once('.').unwrap();
+        let noun = if kind == "tar" { "dossier" } else { "receipt" };
+        machine.must(&format!("{noun} get {} --out given/{name} --home {node}", what.replace('@', "/")));
+    }
+    let compared = Command::new("diff").arg("--recursive").args([given, machine.path("given")]).output().unwrap();
+    assert!(compared.status.success(), "{compared:?}");
+    machine.must("testnet down");
+    running.wait().unwrap();
+}
+
+/// Validators of the release before and of this one in every mixture, with a record between any two steps.
+#[test]
+#[ignore = "needs the program of the release before, whose path is PLENARY_RELEASED"]
+fn validators_are_upgraded_one_by_one_while_records_come_in() {
+    let machine = Machine::new();
+    let mut released = Command::new(std::env::var_os("PLENARY_RELEASED").expect("PLENARY_RELEASED"));
+    let up = released.args(["testnet", "up", "--home"]).arg(machine.network()).output().unwrap();
+    assert!(up.status.success(), "{up:?}");
+    let urls = VALIDATORS.map(|name| machine.url(name));
+    let mut sent = 0;
+    for (at, name) in VALIDATORS.iter().enumerate() {
+        let (key, other) = (machine.network().join("people/tsb"), &urls[(at + 1) % urls.len()]);
+        for verb in ["stop", "start"] {
+            let mut step = machine.command(&format!("testnet {verb} {name}")).stderr(Stdio::null()).spawn().unwrap();
+            loop {
+                let ended = step.try_wait().unwrap();
+                sent += 1;
+                let form = format!("id = 'org-{sent}'\ntitle = 'Synthetic'\ncountry = 'CH'\ncategory = 'academia'");
+                fs::write(machine.path("form.toml"), form).unwrap();
+                machine.must(&format!("organization register form.toml --key {} --node {other}", key.display()));
+                if ended.is_some() {
+                    break;
+                }
+            }
+            assert!(step.wait().unwrap().success(), "{verb} {name}");
+        }
+        machine.until(&format!("status --ready --node {}", urls[at]), "ok    ledger");
+    }
+    for url in &urls {
+        machine.until(&format!("organization show org-{sent} --node {url}"), "Synthetic");
+        machine.until(&format!("status --ready --node {url}"), "every validator keeps redacted files");
+    }
+    let genesis = answer(&machine.must(&format!("rpc call ledger_getGenesis --node {}", urls[0])).data);
+    for url in &urls[1..] {
+        machine.must(&format!("verify node {} {url} --anchor {}", urls[0], genesis["ledger"].as_str().unwrap()));
+    }
 }
 
 #[test]
