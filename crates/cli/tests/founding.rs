@@ -306,6 +306,15 @@ fn a_ledger_goes_on_after_more_are_lost_than_may_be_away() {
     register(&mut secretariat, "org-b");
     get(&mut secretariat, 2, "second");
 
+    // A node whose copy is damaged afterwards gets the log as it did at first, and keeps its seat.
+    people[1].stop();
+    people[1].must("plenary node refetch --home node");
+    let said = people[1].type_in("plenary start --home node").said();
+    assert!(said.contains("plenary network join FOLDER"), "{said}");
+    people[1].must("plenary network join continued --home node");
+    people[1].must("plenary start --home node");
+    people[1].until("READY   regulator-b (validator");
+
     drop(people.pop());
     for person in &people {
         for (from, to) in [("node.before", "node.first"), ("continued", "continued.first"), ("requests", "old")] {

@@ -393,6 +393,12 @@ fn join(
 ) -> Result<Exit, Problem> {
     let invitation = &read(path)?;
     if home.genesis().exists() {
+        // A node that has lost a continued ledger gets it back so: no other node can send the block of the break.
+        let is_same = read_file(&home.genesis(), BYTES_MAX)? == invitation.line;
+        if is_same && invitation.continues.is_some() && !home.data().exists() {
+            bring_log(path, home, &invitation.ledger(), screen)?;
+            return screen.done(&format!("plenary start --home {}", home.path().display()));
+        }
         return Err(Problem::FileExists { path: home.genesis() });
     }
     let is_founder = is_seated(home, &invitation.genesis)?;
