@@ -3,6 +3,7 @@
 pub(crate) mod counters;
 pub(crate) mod evidence;
 pub(crate) mod health;
+mod office_keys;
 pub(crate) mod programs;
 pub(crate) mod statement;
 pub(crate) mod status;

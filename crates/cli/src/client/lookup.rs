@@ -38,11 +38,6 @@ pub fn all(session: &Session<'_>) -> Result<Vec<RecordLine>, Problem> {
     Ok(session.remote.all(async |client, part| client.records(None, part).await)?.items)
 }
 
-/// All records of one type in the ledger.
-pub fn of_type(session: &Session<'_>, record_type: RecordType) -> Result<Vec<RecordLine>, Problem> {
-    Ok(all(session)?.into_iter().filter(|line| line.record_type == record_type.as_str()).collect())
-}
-
 /// A record with all that it says.
 pub fn record(session: &Session<'_>, id: Digest) -> Result<Record, Problem> {
     session.remote.ask(async |client| client.record(id).await)

@@ -1,12 +1,11 @@
 //! The holder of a key, as the ledger knows them.
 
 use plenary_core::{MemberKey, Name, Signer};
-use plenary_procedure::record::{Capacity, RecordType};
-use plenary_rpc::answer::Participant;
-use serde_json::Value;
+use plenary_procedure::record::Capacity;
+use plenary_rpc::answer::{Organization, Participant};
 
 use crate::{
-    client::{keyfile::KeyFile, lookup, session::Session},
+    client::{keyfile::KeyFile, session::Session},
     problem::{KeyProblem, Problem},
 };
 
@@ -69,16 +68,9 @@ pub fn unknown(session: &Session<'_>, key: &MemberKey) -> Problem {
 /// The holder of the key, named as a signer in this role; whether they hold the role is not checked.
 pub fn find(session: &Session<'_>, capacity: Capacity, key: &MemberKey) -> Result<Option<Name>, Problem> {
     match capacity {
-        Capacity::Parent | Capacity::Secretariat => match session.authority(capacity.as_str(), key)? {
-            Some(who) => Ok(Some(who)),
-            None => by_record(session, RecordType::KEY_ROTATE, "who", key),
-        },
-        Capacity::NewParent => session.authority(Capacity::Parent.as_str(), key),
-        Capacity::Organization => match by_record(session, RecordType::ORGANIZATION_REGISTER, "id", key)? {
-            Some(who) => Ok(Some(who)),
-            None => by_record(session, RecordType::KEY_ROTATE, "who", key),
-        },
-        Capacity::Operator => operator(session, key),
+        Capacity::Parent | Capacity::Secretariat => authority(session, capacity, key),
+        Capacity::NewParent => authority(session, Capacity::Parent, key),
+        Capacity::Organization | Capacity::Operator => organization(session, key, |_| true),
         // A node signs so by itself.
         Capacity::Validator => Ok(None),
         // The record's body says whose it is.
@@ -95,14 +87,24 @@ pub fn find(session: &Session<'_>, capacity: Capacity, key: &MemberKey) -> Resul
     }
 }
 
-/// The organisation that holds the key: an authority of the genesis line or another.
-fn operator(session: &Session<'_>, key: &MemberKey) -> Result<Option<Name>, Problem> {
-    for standing in [Capacity::Parent, Capacity::Secretariat] {
-        if let Some(who) = session.authority(standing.as_str(), key)? {
-            return Ok(Some(who));
-        }
+/// The parent group or the secretariat whose key this is: by the genesis line, or since it has replaced that one.
+fn authority(session: &Session<'_>, standing: Capacity, key: &MemberKey) -> Result<Option<Name>, Problem> {
+    match session.authority(standing.as_str(), key)? {
+        Some(who) => Ok(Some(who)),
+        None => organization(session, key, |it| it.standing.iter().any(|role| role == standing.as_str())),
     }
-    find(session, Capacity::Organization, key)
+}
+
+/// The organisation whose key this is, or was: of one that has ended the ledger says more than that it is unknown.
+fn organization(
+    session: &Session<'_>,
+    key: &MemberKey,
+    is_meant: impl Fn(&Organization) -> bool,
+) -> Result<Option<Name>, Problem> {
+    let all = session.remote.all(async |client, part| client.nouns::<Organization>(None, part).await)?;
+    let key = key.to_string();
+    let holder = all.items.iter().find(|it| is_meant(it) && it.keys.iter().any(|line| line.key == key));
+    Ok(holder.and_then(|organization| Name::parse(&organization.id)))
 }
 
 /// The participant for whom the key is in force.
@@ -113,21 +115,4 @@ fn participant(session: &Session<'_>, key: &MemberKey) -> Result<Option<Name>, P
     let holds =
         |participant: &&Participant| participant.keys.iter().any(|line| line.key == key && line.until.is_none());
     Ok(page.items.iter().find(holds).and_then(|participant| Name::parse(&participant.id)))
-}
-
-/// Looks for a record of `record_type` that puts the key in force, the latest first.
-fn by_record(
-    session: &Session<'_>,
-    record_type: RecordType,
-    field: &str,
-    key: &MemberKey,
-) -> Result<Option<Name>, Problem> {
-    let key = key.to_string();
-    for line in lookup::of_type(session, record_type)?.iter().rev() {
-        let body = lookup::record(session, line.id.0)?.body;
-        if body.get("key").and_then(Value::as_str) == Some(key.as_str()) {
-            return Ok(body.get(field).and_then(Value::as_str).and_then(Name::parse));
-        }
-    }
-    Ok(None)
 }

@@ -47,7 +47,15 @@ pub fn signers(
     key: Option<&KeyFile>,
     session: &Session<'_>,
 ) -> Result<Vec<Signer>, Problem> {
-    let sets = sets(request, session)?;
+    let mut sets = sets(request, session)?;
+    // The secretariat and the parent group are organisations too, and sign in their own role where that has a place.
+    if let Some(key) = key.filter(|_| sets.iter().any(|set| set.first() == Some(&Capacity::Organization))) {
+        let holder = identity::find(session, Capacity::Organization, key.public())?;
+        let offices = [session.authorities("secretariat")?, session.authorities("parent")?].concat();
+        if session.settings.who.is_none() && holder.is_some_and(|holder| offices.contains(&holder)) {
+            sets.sort_by_key(|set| set.first() == Some(&Capacity::Organization));
+        }
+    }
     let mut is_known = false;
     for set in &sets {
         let Some(needed) = set.first().copied() else { continue };
@@ -81,7 +89,11 @@ fn sets(request: &SigningRequest<'_>, session: &Session<'_>) -> Result<Vec<Signi
         (_, None) => false,
     };
     let holds = |set: &Signing| request.others.iter().all(|(role, _)| set.iter().any(|needed| role.serves_as(*needed)));
-    let sets: Vec<Signing> = all.iter().copied().filter(|set| begins(set) && holds(set)).collect();
+    let mut sets: Vec<Signing> = all.iter().copied().filter(|set| begins(set) && holds(set)).collect();
+    // Who names the others has named all of them: a spare that may be lost is not asked for besides.
+    if !request.others.is_empty() {
+        sets.sort_by_key(|set| set.contains(&Capacity::Spare));
+    }
     if !sets.is_empty() {
         return Ok(sets);
     }
@@ -166,20 +178,18 @@ fn complete(
     for needed in set.iter().skip(1) {
         signers.push(given_or_only(request, *needed, session)?);
     }
-    add_operators(request, &mut signers)?;
+    add_several(request, &mut signers)?;
     add_chairs(request, &mut signers, session)?;
     Ok(signers)
 }
 
-/// Validators are changed by as many operators as were named.
-fn add_operators(request: &SigningRequest<'_>, signers: &mut Vec<Signer>) -> Result<(), Problem> {
-    if request.record_type != RecordType::VALIDATORS_CHANGE {
-        return Ok(());
-    }
-    for (role, who) in &request.others {
-        if let Some(who) = who.as_ref().filter(|who| signers.iter().all(|signer| signer.who != **who)) {
-            signers.push(as_signer(*role, who.clone())?);
-        }
+/// Adds all who were named in the role in which several sign, such as the operators of a quorum.
+fn add_several(request: &SigningRequest<'_>, signers: &mut Vec<Signer>) -> Result<(), Problem> {
+    let several = request.others.iter().filter(|(role, _)| Some(*role) == request.record_type.about().several);
+    for (role, who) in several {
+        let signer = who.clone().map(|who| as_signer(*role, who)).transpose()?;
+        let new = signer.filter(|signer| !signers.contains(signer));
+        signers.extend(new);
     }
     Ok(())
 }

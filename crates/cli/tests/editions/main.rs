@@ -11,6 +11,7 @@
 #[path = "../hostile/network.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]
 mod network;
+mod offices;
 mod redaction;
 
 use std::{collections::BTreeSet, path::Path, process::Command, thread::JoinHandle};

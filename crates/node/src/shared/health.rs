@@ -38,7 +38,12 @@ impl Shared {
             takes_part(self, &status),
         ];
         let beside = self.clock(&status).into_iter().chain(self.witnessed(&status)).chain(self.rules(&status));
-        own.into_iter().chain(beside).chain([self.redactions(&status)]).chain(self.succession()).collect()
+        own.into_iter()
+            .chain(beside)
+            .chain([self.redactions(&status)])
+            .chain(self.succession())
+            .chain(self.office_keys())
+            .collect()
     }
 
     /// Which validators are reachable from here, and which are not.

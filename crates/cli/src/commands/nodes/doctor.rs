@@ -62,6 +62,11 @@ pub fn remedy(check: &str) -> Option<&'static str> {
             "the secretariat registers who runs them, with a key: plenary network register writes the forms; who is \
              registered without one gets it while it has no seat",
         ),
+        "waiting-keys" => Some(
+            "ask the holder, at a number that you knew before, whether it wants them; if not, it signs plenary key \
+             replace with its spare, or who has vouched signs plenary key withdraw",
+        ),
+        "spares" => Some("each names one with plenary key replace, and keeps it in a safe"),
         "next-edition" => Some("install a newer version of plenary on this machine before then"),
         "next-keys" => Some(
             "each operator publishes their own: plenary validators prepare, then plenary record make \
