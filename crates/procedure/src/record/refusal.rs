@@ -76,7 +76,13 @@ impl Refusal {
 
     /// What to do about it.
     pub fn remedy(&self) -> &'static str {
-        self.ground().remedy
+        match self {
+            Self::Record(refusal) => refusal.remedy(),
+            Self::Group(refusal) => refusal.remedy(),
+            Self::Meeting(refusal) => refusal.remedy(),
+            Self::Deliverable(refusal) => refusal.remedy(),
+            Self::Validator(refusal) => refusal.remedy(),
+        }
     }
 }
 

@@ -1,13 +1,16 @@
 //! Why a record about the validators is refused.
 
 use plenary_core::{Moment, Name, PolicyError, TipError};
+use thiserror::Error;
 
-use crate::record::refusal::ground::refusals;
+use crate::{
+    record::{Category, refusal::ground::Ground},
+    rules,
+};
 
-refusals! {
-    /// Why a record about the validators is refused.
-    ValidatorRefusal:
-
+/// Why a record about the validators is refused.
+#[derive(Clone, Debug, Eq, Error, PartialEq)]
+pub enum ValidatorRefusal {
     /// Another change is under way.
     #[error("a change to epoch {epoch} is recorded, and in force from height {from} on")]
     ChangePending {
@@ -15,14 +18,14 @@ refusals! {
         epoch: u64,
         /// Its first height.
         from: u64,
-    } => L10 Conflict "change_pending", "wait until that change is in force, and make the next one";
+    },
 
     /// The closing checkpoint of the epoch before is missing.
     #[error("the closing checkpoint of epoch {epoch} is not recorded")]
     EpochOpen {
         /// The epoch.
         epoch: u64,
-    } => L10 Conflict "epoch_open", "wait for it: the validators record it in one of the next blocks";
+    },
 
     /// The record is for another epoch.
     #[error("it is for epoch {found}; {expected} is meant to follow")]
@@ -31,7 +34,7 @@ refusals! {
         found: u64,
         /// The epoch that belongs there.
         expected: u64,
-    } => L10 Conflict "other_epoch", "write it anew for that epoch";
+    },
 
     /// Too few operators have signed.
     #[error("who signed runs {found} seats; {needed} are needed")]
@@ -40,22 +43,22 @@ refusals! {
         found: usize,
         /// Seats that make a quorum.
         needed: usize,
-    } => L11 Role "needs_operators", "let more operators sign the same record: plenary record sign";
+    },
 
     /// The policy cannot be read.
     #[error("the new policy: {0}")]
-    PolicyUnsound(PolicyError) => L12 Rule "policy_unsound", "write it as docs/protocol.md says";
+    PolicyUnsound(PolicyError),
 
     /// The policy is that of another log.
     #[error("the new policy is for the log {found}")]
     OriginChanged {
         /// The origin that it names.
         found: String,
-    } => L12 Rule "origin_changed", "leave the origin as it is: it names the ledger's log";
+    },
 
     /// The policy and the list name different validators.
     #[error("the policy and the list of validators differ")]
-    SeatsDiffer => L12 Rule "seats_differ", "name the same validators in both, in one order";
+    SeatsDiffer,
 
     /// A key serves twice.
     #[error("the {key} of {validator} is in use already")]
@@ -64,7 +67,7 @@ refusals! {
         validator: Name,
         /// Which of its keys.
         key: &'static str,
-    } => L12 Rule "key_shared", "make a key of its own for each purpose and each validator";
+    },
 
     /// The keys in a change are not those that the validator has published.
     #[error("the {key} of {validator} is not one that it has published for this epoch")]
@@ -73,14 +76,14 @@ refusals! {
         validator: Name,
         /// Which of its keys.
         key: &'static str,
-    } => L13 Rule "not_published", "let its operator publish it first: plenary validators prepare";
+    },
 
     /// A policy had the cosigning key before.
     #[error("the cosigning key of {validator} stood in a policy before")]
     KeySpent {
         /// The validator.
         validator: Name,
-    } => L13 Rule "key_spent", "make a new one: plenary validators prepare";
+    },
 
     /// A key's holder has not signed.
     #[error("the {key} of {validator} has not signed for these keys")]
@@ -89,14 +92,14 @@ refusals! {
         validator: Name,
         /// Which of its keys.
         key: &'static str,
-    } => L13 Signature "key_unproven", "sign with all four keys: plenary validators prepare";
+    },
 
     /// A newcomer does not show that it follows the ledger.
     #[error("nothing shows that {validator} follows the ledger")]
     NotPresent {
         /// The newcomer.
         validator: Name,
-    } => L14 Rule "not_present", "add its cosignature of a recent head: plenary validators attend";
+    },
 
     /// The head that a newcomer cosigned is not one of this ledger's present epoch.
     #[error("the head that {validator} cosigned: {error}")]
@@ -105,14 +108,14 @@ refusals! {
         validator: Name,
         /// What is wrong with it.
         error: TipError,
-    } => L14 Rule "presence_unsound", "let the newcomer cosign a head of the present epoch";
+    },
 
     /// The newcomer's cosignature does not hold.
     #[error("the cosignature is not that of {validator} under the new policy")]
     PresenceSignature {
         /// The newcomer.
         validator: Name,
-    } => L14 Signature "presence_unsigned", "let the newcomer cosign with the key that it has published";
+    },
 
     /// The head that a newcomer cosigned is too old.
     #[error("{validator} cosigned the head of height {height}; {oldest} is the oldest that counts")]
@@ -123,15 +126,15 @@ refusals! {
         height: u64,
         /// The oldest that counts.
         oldest: u64,
-    } => L14 Rule "presence_old", "let the newcomer cosign a recent head";
+    },
 
     /// There is no epoch to close.
     #[error("the epoch before is closed, or there is none")]
-    NothingToClose => L15 Conflict "nothing_to_close", "nothing is to be done";
+    NothingToClose,
 
     /// The closing checkpoint is unsound.
     #[error("the closing checkpoint: {0}")]
-    ClosingUnsound(TipError) => L15 Rule "closing_unsound", "quote the checkpoint and the seal that closed that epoch";
+    ClosingUnsound(TipError),
 
     /// The checkpoint is not that of the epoch's last block.
     #[error("the checkpoint is that of block {found}; the epoch's last block is {expected}")]
@@ -140,7 +143,7 @@ refusals! {
         found: u64,
         /// The last block of the epoch.
         expected: u64,
-    } => L15 Rule "not_the_last_block", "quote the checkpoint of the epoch's last block";
+    },
 
     /// The record is for another edition of the rules.
     #[error("it is for edition {found} of the rules; {expected} is meant to follow")]
@@ -149,7 +152,7 @@ refusals! {
         found: u64,
         /// The edition that belongs there.
         expected: u64,
-    } => L16 Conflict "other_edition", "name that one";
+    },
 
     /// The edition is still being written.
     #[error(
@@ -158,14 +161,14 @@ refusals! {
     EditionOpen {
         /// The edition.
         edition: u64,
-    } => L16 Rule "edition_open", "wait for the release that closes it, and name the digest of that one";
+    },
 
     /// Validators would refuse the block that holds the record.
     #[error("these validators have not said that they know editions of the rules: {validators}")]
     OlderPrograms {
         /// Their names.
         validators: String,
-    } => L16 Conflict "older_programs", "install this version on them, start them, and send the record again";
+    },
 
     /// Nodes have too little time to install a program that has the edition.
     #[error("the edition is to begin at {from}; {earliest} is the earliest")]
@@ -174,5 +177,62 @@ refusals! {
         from: Moment,
         /// The earliest moment.
         earliest: Moment,
-    } => L16 Rule "short_notice", "name that moment or a later one";
+    },
+}
+
+impl ValidatorRefusal {
+    pub(super) fn ground(&self) -> Ground {
+        match self {
+            Self::ChangePending { .. } => Ground::new("change_pending", &rules::L10, Category::Conflict),
+            Self::EpochOpen { .. } => Ground::new("epoch_open", &rules::L10, Category::Conflict),
+            Self::OtherEpoch { .. } => Ground::new("other_epoch", &rules::L10, Category::Conflict),
+            Self::TooFewOperators { .. } => Ground::new("needs_operators", &rules::L11, Category::Role),
+            Self::PolicyUnsound(_) => Ground::new("policy_unsound", &rules::L12, Category::Rule),
+            Self::OriginChanged { .. } => Ground::new("origin_changed", &rules::L12, Category::Rule),
+            Self::SeatsDiffer => Ground::new("seats_differ", &rules::L12, Category::Rule),
+            Self::KeyShared { .. } => Ground::new("key_shared", &rules::L12, Category::Rule),
+            Self::NotPublished { .. } => Ground::new("not_published", &rules::L13, Category::Rule),
+            Self::KeySpent { .. } => Ground::new("key_spent", &rules::L13, Category::Rule),
+            Self::KeyUnproven { .. } => Ground::new("key_unproven", &rules::L13, Category::Signature),
+            Self::NotPresent { .. } => Ground::new("not_present", &rules::L14, Category::Rule),
+            Self::PresenceHead { .. } => Ground::new("presence_unsound", &rules::L14, Category::Rule),
+            Self::PresenceSignature { .. } => Ground::new("presence_unsigned", &rules::L14, Category::Signature),
+            Self::PresenceOld { .. } => Ground::new("presence_old", &rules::L14, Category::Rule),
+            Self::NothingToClose => Ground::new("nothing_to_close", &rules::L15, Category::Conflict),
+            Self::ClosingUnsound(_) => Ground::new("closing_unsound", &rules::L15, Category::Rule),
+            Self::NotTheLastBlock { .. } => Ground::new("not_the_last_block", &rules::L15, Category::Rule),
+            Self::OtherEdition { .. } => Ground::new("other_edition", &rules::L16, Category::Conflict),
+            Self::EditionOpen { .. } => Ground::new("edition_open", &rules::L16, Category::Rule),
+            Self::OlderPrograms { .. } => Ground::new("older_programs", &rules::L16, Category::Conflict),
+            Self::ShortNotice { .. } => Ground::new("short_notice", &rules::L16, Category::Rule),
+        }
+    }
+
+    /// What to do about it.
+    pub(super) fn remedy(&self) -> &'static str {
+        match self {
+            Self::ChangePending { .. } => "wait until that change is in force, and make the next one",
+            Self::EpochOpen { .. } => "wait for it: the validators record it in one of the next blocks",
+            Self::OtherEpoch { .. } => "write it anew for that epoch",
+            Self::TooFewOperators { .. } => "let more operators sign the same record: plenary record sign",
+            Self::PolicyUnsound(_) => "write it as docs/protocol.md says",
+            Self::OriginChanged { .. } => "leave the origin as it is: it names the ledger's log",
+            Self::SeatsDiffer => "name the same validators in both, in one order",
+            Self::KeyShared { .. } => "make a key of its own for each purpose and each validator",
+            Self::NotPublished { .. } => "let its operator publish it first: plenary validators prepare",
+            Self::KeySpent { .. } => "make a new one: plenary validators prepare",
+            Self::KeyUnproven { .. } => "sign with all four keys: plenary validators prepare",
+            Self::NotPresent { .. } => "add its cosignature of a recent head: plenary validators attend",
+            Self::PresenceHead { .. } => "let the newcomer cosign a head of the present epoch",
+            Self::PresenceSignature { .. } => "let the newcomer cosign with the key that it has published",
+            Self::PresenceOld { .. } => "let the newcomer cosign a recent head",
+            Self::NothingToClose => "nothing is to be done",
+            Self::ClosingUnsound(_) => "quote the checkpoint and the seal that closed that epoch",
+            Self::NotTheLastBlock { .. } => "quote the checkpoint of the epoch's last block",
+            Self::OtherEdition { .. } => "name that one",
+            Self::EditionOpen { .. } => "wait for the release that closes it, and name the digest of that one",
+            Self::OlderPrograms { .. } => "install this version on them, start them, and send the record again",
+            Self::ShortNotice { .. } => "name that moment or a later one",
+        }
+    }
 }
