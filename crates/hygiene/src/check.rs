@@ -4,6 +4,7 @@ use crate::{
     finding::Finding,
     ooxml, pdf,
     report::{BYTES_MAX, CheckError, INFLATED_MAX, Report},
+    text,
 };
 
 /// What is to be looked at in a document: Office files (docx and its kind), PDF, and text.
@@ -18,7 +19,7 @@ pub fn check_within(document: &[u8], budget: u64) -> Result<Vec<Finding>, CheckE
     }
     let mut report = Report::new(budget);
     let head = document.get(..1_024.min(document.len())).unwrap_or_default();
-    if document.starts_with(b"PK") {
+    if document.starts_with(b"PK\x03\x04") {
         ooxml::check(document, &mut report)?;
     } else if head.windows(5).any(|window| window == b"%PDF-") {
         pdf::check(document, &mut report)?;
@@ -28,16 +29,19 @@ pub fn check_within(document: &[u8], budget: u64) -> Result<Vec<Finding>, CheckE
     Ok(report.findings())
 }
 
+/// What is to be looked at in a title, a name or a note, which stands at `place`.
+pub fn check_words(place: &str, text: &str) -> Vec<Finding> {
+    let mut report = Report::new(0);
+    text.lines().for_each(|line| report.text(place, line));
+    report.findings()
+}
+
 fn check_text(document: &[u8], report: &mut Report) {
-    match str::from_utf8(document) {
-        Ok(text) if !text.contains('\0') => {
-            for (index, line) in text.lines().enumerate() {
-                report.text(&format!("line {}", index.saturating_add(1)), line);
-            }
-        }
-        Ok(_) | Err(_) => {
-            report.unread("the document", "a format that is not read here: neither Office, PDF nor UTF-8 text")
-        }
+    let Some(text) = text::decode(document) else {
+        return report.unread("the document", "a format that is not read here: neither Office, PDF nor plain text");
+    };
+    for (number, line) in (1_u64..).zip(text.lines()) {
+        report.text(&format!("line {number}"), line);
     }
 }
 
@@ -53,6 +57,11 @@ mod tests {
         assert_eq!(found, [Finding { place: "line 2".to_owned(), kind: Kind::Email, shown }]);
         assert_eq!(check(b"Distributed ledger technology: terms, 2017-10-17, D1.1\n").unwrap(), []);
         assert_eq!(check(b"").unwrap(), []);
+        assert_eq!(check(b"PKI for ledgers").unwrap(), []);
+        let wide: Vec<u8> = "\u{feff}Tél. 022 555 01 99".encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for saved in [&wide[..], b"T\xc9L. 022 555 01 99", "Te\u{301}l. 022 555 01 99".as_bytes()] {
+            assert_eq!(check(saved).unwrap()[0].kind, Kind::Phone, "{saved:?}");
+        }
     }
 
     #[test]

@@ -14,3 +14,4 @@ mod ooxml;
 mod pattern;
 mod pdf;
 pub mod report;
+mod text;

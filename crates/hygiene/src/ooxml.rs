@@ -11,16 +11,39 @@ use zip::ZipArchive;
 use crate::{
     finding::Kind,
     report::{CheckError, Report},
+    text,
 };
 
 /// The most parts of one file.
 const PARTS_MAX: usize = 4_096;
 
 /// Elements that hold a name, in Office's and in OpenDocument's properties.
-const AUTHORS: [&str; 5] = ["creator", "lastModifiedBy", "Manager", "initial-creator", "author"];
+const AUTHORS: [&str; 6] = ["printed-by", "creator", "lastModifiedBy", "Manager", "initial-creator", "author"];
 
-/// Elements of tracked changes.
-const CHANGES: [&str; 6] = ["ins", "del", "moveFrom", "moveTo", "rPrChange", "tracked-changes"];
+/// Elements of tracked changes that name nobody themselves: OpenDocument's, and the revisions of a shared workbook.
+///
+/// Those of WordprocessingML need no list: all derive from `CT_TrackChange` (ECMA-376), which demands an `author`.
+const CHANGES: [&str; 2] = ["changed-region", "revisions"];
+
+/// Elements of comments: in texts and workbooks, in threads, on slides, and in OpenDocument.
+const COMMENTS: [&str; 4] = ["comment", "threadedComment", "cm", "annotation"];
+
+/// Elements that list who has commented or changed something, also when that is long deleted, and the attribute with
+/// the name.
+const PEOPLE: [(&str, &str); 9] = [
+    ("person", "author"),
+    ("person", "displayName"),
+    ("presenceInfo", "userId"),
+    ("author", "name"),
+    ("cmAuthor", "name"),
+    ("chgData", "name"),
+    ("userInfo", "name"),
+    ("header", "userName"),
+    ("fileSharing", "userName"),
+];
+
+/// Elements between whose two sides words do not run on.
+const GAPS: [&str; 7] = ["tab", "br", "cr", "s", "line-break", "c", "property"];
 
 /// Elements at whose end a paragraph ends.
 const PARAGRAPHS: [&str; 3] = ["p", "h", "si"];
@@ -39,7 +62,7 @@ pub(crate) fn check(document: &[u8], report: &mut Report) -> Result<(), CheckErr
             report.unread(&format!("part {index}"), "is encrypted, or packed in a way that is not read here");
             continue;
         };
-        let (name, is_folder) = (printable(part.name()), part.is_dir());
+        let (name, is_folder) = (printable(&part.name().unwrap_or_default()), part.is_dir());
         let lower = name.to_ascii_lowercase();
         if is_folder || PICTURES.iter().any(|ending| lower.ends_with(ending)) {
             continue;
@@ -47,10 +70,10 @@ pub(crate) fn check(document: &[u8], report: &mut Report) -> Result<(), CheckErr
         let Ok(bytes) = report.inflate(part)? else {
             return Err(CheckError::Damaged("a part cannot be unpacked"));
         };
-        match str::from_utf8(&bytes) {
-            Ok(text) if lower.ends_with(".xml") || lower.ends_with(".rels") => parts(&name, text, report),
-            Ok(text) => text.lines().for_each(|line| report.text(&name, line)),
-            Err(_) => report.unread(&name, "is a file within the file, and not text"),
+        match text::decode(&bytes).as_deref() {
+            Some(text) if lower.ends_with(".xml") || lower.ends_with(".rels") => parts(&name, text, report),
+            Some(text) if !text.starts_with("%PDF-") => text.lines().for_each(|line| report.text(&name, line)),
+            Some(_) | None => report.unread(&name, "is a file within the file, and not text"),
         }
     }
     Ok(())
@@ -62,14 +85,19 @@ fn printable(name: &str) -> String {
 }
 
 /// Searches the paragraphs, attributes and properties of one part.
-fn parts(name: &str, text: &str, report: &mut Report) {
+pub(crate) fn parts(name: &str, text: &str, report: &mut Report) {
     let mut reader = Reader::from_str(text);
     let (mut paragraph, mut number, mut author) = (String::new(), 1_u32, false);
     loop {
         let place = format!("{name}, paragraph {number}");
-        match reader.read_event() {
+        let event = reader.read_event();
+        if matches!(&event, Ok(Event::Start(it) | Event::Empty(it)) if GAPS.contains(&it.local_name().as_ref())) {
+            paragraph.push('\t');
+        }
+        match event {
             Ok(Event::Start(element)) => {
-                author = AUTHORS.contains(&element.local_name().as_ref());
+                // XMP has the name further within.
+                author |= AUTHORS.contains(&element.local_name().as_ref());
                 marks(&place, &element, report);
             }
             Ok(Event::Empty(element)) => marks(&place, &element, report),
@@ -82,7 +110,7 @@ fn parts(name: &str, text: &str, report: &mut Report) {
                 }
             }
             // References such as `&amp;` end what looks like an address, as a blank would.
-            Ok(Event::GeneralRef(_)) => paragraph.push(' '),
+            Ok(Event::GeneralRef(it)) => paragraph.push(it.resolve_char_ref().ok().flatten().unwrap_or(' ')),
             Ok(Event::End(element)) => {
                 author = false;
                 if PARAGRAPHS.contains(&element.local_name().as_ref()) {
@@ -104,23 +132,19 @@ fn parts(name: &str, text: &str, report: &mut Report) {
 /// Tracked changes and comments, and addresses in attributes such as links.
 fn marks(place: &str, element: &BytesStart<'_>, report: &mut Report) {
     let local = element.local_name();
-    let kind = if CHANGES.contains(&local.as_ref()) {
-        Some(Kind::TrackedChange)
-    } else {
-        (local.as_ref() == "comment" || local.as_ref() == "annotation").then_some(Kind::Comment)
-    };
+    let mut kind = CHANGES.contains(&local.as_ref()).then_some(Kind::TrackedChange);
     let mut by = String::new();
     for attribute in element.attributes().flatten() {
-        let value = attribute.value.into_owned();
-        if attribute.key.local_name().as_ref() == "author" {
-            by = value;
-        } else if value.contains('@') || value.starts_with("tel:") {
+        let (name, value) = (attribute.key.local_name(), attribute.value.into_owned());
+        if PEOPLE.contains(&(local.as_ref(), name.as_ref())) {
+            report.add(place, Kind::Author, &value);
+        } else if name.as_ref() == "author" {
+            (kind, by) = (Some(Kind::TrackedChange), value);
+        } else if value.contains('@') || value.starts_with("tel:") || name.as_ref() == "descr" {
             report.text(place, &value);
         }
     }
-    // In WordprocessingML an insertion or deletion names its author; elsewhere these words mean something else.
-    let is_bare = by.is_empty() && ["ins", "del"].contains(&local.as_ref());
-    if let (false, Some(kind)) = (is_bare, kind) {
+    if let Some(kind) = COMMENTS.contains(&local.as_ref()).then_some(Kind::Comment).or(kind) {
         report.add(place, kind, &by);
     }
 }

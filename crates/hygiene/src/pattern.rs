@@ -3,7 +3,8 @@
 use crate::finding::Kind;
 
 /// Words before a telephone number.
-const PHONE: [&str; 7] = ["tel", "phone", "fax", "mobile", "mob.", "téléphone", "gsm"];
+const PHONE: [&str; 13] =
+    ["tel", "tél", "te\u{301}l", "phone", "fax", "mobil", "móvil", "mob.", "portable", "gsm", "тел", "电话", "هاتف"];
 
 /// Words before a number or date that identifies a person.
 const IDENTITY: [&str; 9] =
@@ -30,7 +31,8 @@ const SECRET_LETTERS: usize = 256;
 pub(crate) fn search(text: &str) -> Vec<(Kind, &str)> {
     // ASCII alone changes case, so that places stay the same.
     let lower = text.to_ascii_lowercase();
-    let has = |words: &[&str]| words.iter().any(|word| lower.contains(word));
+    let folded = text.to_lowercase();
+    let has = |words: &[&str]| words.iter().any(|word| folded.contains(word));
     let mut found: Vec<(Kind, &str)> = emails(text).map(|email| (Kind::Email, email)).collect();
     let named = has(&PHONE);
     let phones = runs(text).filter(|run| is_phone(run, named));
@@ -66,7 +68,7 @@ fn emails(text: &str) -> impl Iterator<Item = &str> {
 
 /// Runs of digits with what stands between the digits of a telephone number.
 fn runs(text: &str) -> impl Iterator<Item = &str> {
-    let is_part = |letter: char| letter.is_ascii_digit() || "+()-./ \u{a0}".contains(letter);
+    let is_part = |letter: char| letter.is_ascii_digit() || "+()-./ \u{a0}\u{202f}".contains(letter);
     let runs = text.split(move |letter: char| !is_part(letter));
     // A number does not begin or end with what only separates.
     runs.map(|run| run.trim_matches([' ', '-', '.', '/', '\u{a0}', ')']).trim_end_matches('('))
@@ -77,7 +79,11 @@ fn runs(text: &str) -> impl Iterator<Item = &str> {
 fn is_phone(run: &str, named: bool) -> bool {
     let digits = run.bytes().filter(u8::is_ascii_digit).count();
     let international = run.trim_start_matches('(').starts_with('+') && (8..=15).contains(&digits);
-    international || (named && (7..=15).contains(&digits))
+    // As it is written at home: a zero, and four or five short groups.
+    let groups: Vec<&str> = run.split([' ', '.', '\u{a0}', '\u{202f}']).collect();
+    let is_group = |group: &&str| (2..=3).contains(&group.len()) && group.bytes().all(|byte| byte.is_ascii_digit());
+    let national = run.starts_with('0') && digits == 10 && groups.iter().all(is_group);
+    international || national || (named && (7..=15).contains(&digits))
 }
 
 /// One or two capital letters and six to nine digits, a passport's machine-readable
@@ -127,6 +133,7 @@ mod tests {
         check("+41 22 730 51 11", &[(Kind::Phone, "+41 22 730 51 11")]);
         check("Tel: 022 730 5111", &[(Kind::Phone, "022 730 5111")]);
         check("on 2017-10-17, clause 2.10.1 of 1 234 567 890", &[]);
+        check("call 022 555 01 99", &[(Kind::Phone, "022 555 01 99")]);
         check("+1 2", &[]);
     }
 

@@ -1,235 +1,163 @@
-//! PDF: text strings of its streams, links, and the author in its properties.
+//! PDF: what its pages and forms show, and the strings beside them: properties, annotations, fields and links.
 //!
-//! This reads what a search for strings needs and no more: streams are found by
-//! their keywords, and inflated within the document's budget, nested filters
-//! never. Text in fonts that number their glyphs is not decoded; it is
-//! reported as unread.
+//! Every object is looked at, also one that no page uses any more, and so is each version that was saved over.
 
-use flate2::read::ZlibDecoder;
+mod content;
+
+use std::collections::BTreeMap;
+
+use lopdf::{DecompressError, Dictionary, Document, LoadOptions, Object, Stream, decode_text_string};
 use memchr::memmem;
 
 use crate::{
     finding::Kind,
+    ooxml,
     report::{CheckError, Report},
+    text,
 };
 
-/// The most streams of one document.
-const STREAMS_MAX: usize = 65_536;
+/// What one stream may inflate to, in bytes; as operations it takes some fifty times as much.
+const STREAM_BYTES_MAX: usize = 8 << 20;
 
-/// The longest name or link that is looked at, in bytes.
-const VALUE_MAX: usize = 1_024;
+/// How many earlier versions are searched.
+const VERSIONS_MAX: usize = 8;
 
-/// Marks of streams without text: pictures, fonts, colours, cross-references.
-const NO_TEXT: [&[u8]; 7] =
-    [b"/Image", b"/Length1", b"/Type1C", b"/CIDFontType0C", b"/OpenType", b"/ICCBased", b"/XRef"];
+/// How far up the tree of pages a page may have its fonts from.
+const PARENTS_MAX: usize = 32;
 
-pub(crate) fn check(document: &[u8], report: &mut Report) -> Result<(), CheckError> {
-    if contains(document, b"/Encrypt") {
+/// The annotations that are no remark of somebody's (ISO 32000, 12.5.6); all others are.
+const NO_MARKUP: [&[u8]; 10] =
+    [b"Link", b"Popup", b"Widget", b"Screen", b"Movie", b"PrinterMark", b"TrapNet", b"Watermark", b"3D", b"RichMedia"];
+
+/// Keys under which strings are no words: identifiers, dates, palettes and what decrypts the file.
+const NO_WORDS: [&[u8]; 10] =
+    [b"ID", b"M", b"CreationDate", b"ModDate", b"CheckSum", b"ColorSpace", b"O", b"U", b"OE", b"UE"];
+
+pub(crate) fn check(file: &[u8], report: &mut Report) -> Result<(), CheckError> {
+    let document = load(file).ok_or(CheckError::Damaged("its objects cannot be read"))?;
+    if document.is_encrypted() {
         report.unread("the document", "is encrypted");
         return Ok(());
     }
-    let mut text = Text::default();
-    let (mut rest, mut number) = (document, 0_usize);
-    while let Some((before, after)) = split(rest, b"stream") {
-        let Some(body) = after.strip_prefix(b"\r\n").or_else(|| after.strip_prefix(b"\n")) else {
-            properties(before, report);
-            rest = after;
-            continue;
-        };
-        let (dictionary, end) = (own(before), split(body, b"endstream"));
-        number = number.saturating_add(1);
-        if STREAMS_MAX < number {
-            return Err(CheckError::Inflated);
-        }
-        let Some((body, after)) = end else {
-            return Err(CheckError::Damaged("a stream does not end"));
-        };
-        properties(before, report);
-        stream(&format!("stream {number}"), dictionary, body, (&mut text, report))?;
-        rest = after;
+    if document.page_iter().next().is_none() {
+        report.unread("the document", "has no pages that can be found");
     }
-    properties(rest, report);
-    if text.undecoded {
-        report.unread("the document", "has text in fonts that are not decoded here");
+    search(&document, report)?;
+    let mut ends = memmem::rfind_iter(file, b"%%EOF").skip(1).filter_map(|at| file.get(..at.saturating_add(5)));
+    // What does not load was no version: a file for the web has such a mark after its first table.
+    for earlier in ends.by_ref().take(VERSIONS_MAX).filter_map(load) {
+        report.earlier(|report| search(&earlier, report))?;
+    }
+    if ends.next().is_some() {
+        report.unread("the document", "holds more earlier versions than are searched");
     }
     Ok(())
 }
 
-/// What stands behind the last `obj`: a stream's own dictionary.
-fn own(before: &[u8]) -> &[u8] {
-    let at = memmem::rfind(before, b"obj").unwrap_or(0);
-    before.get(at..).unwrap_or_default()
+fn load(file: &[u8]) -> Option<Document> {
+    let options = LoadOptions { max_decompressed_size: Some(STREAM_BYTES_MAX), ..LoadOptions::default() };
+    Document::load_mem_with_options(file, options).ok()
 }
 
-fn stream(
-    place: &str,
-    dictionary: &[u8],
-    body: &[u8],
-    (text, report): (&mut Text, &mut Report),
-) -> Result<(), CheckError> {
-    if NO_TEXT.iter().any(|mark| contains(dictionary, mark)) {
-        return Ok(());
-    }
-    let filters = memmem::find_iter(dictionary, b"Decode").count();
-    let inflated;
-    let content = match (filters, contains(dictionary, b"/FlateDecode")) {
-        (0, _) => body,
-        // `/DecodeParms` is no filter, and goes with one.
-        (1 | 2, true) if filters == 1 || contains(dictionary, b"/DecodeParms") => {
-            inflated = report.inflate(ZlibDecoder::new(body))?;
-            match &inflated {
-                Ok(content) => content.as_slice(),
-                Err(_) => {
-                    report.unread(place, "cannot be inflated");
-                    return Ok(());
+fn search(document: &Document, report: &mut Report) -> Result<(), CheckError> {
+    let pages: BTreeMap<_, _> = document.get_pages().into_iter().map(|(number, id)| (id, number)).collect();
+    for (id, object) in &document.objects {
+        let place = pages.get(id).map_or_else(|| format!("object {}", id.0), |number| format!("page {number}"));
+        strings(document, &place, object, report);
+        if let Ok(stream) = object.as_stream() {
+            search_stream(document, &place, stream, report)?;
+        } else if let Some(page) = object.as_dict().ok().filter(|it| it.has_type(b"Page")) {
+            let mut shown = Vec::new();
+            for part in document.get_page_contents(*id) {
+                match document.get_object(part).and_then(Object::as_stream) {
+                    Ok(part) if shown.len() < STREAM_BYTES_MAX => shown.extend(inflate(&place, part, report)?),
+                    Ok(_) | Err(_) => report.unread(&place, "has a part that is missing, or too many"),
                 }
+                shown.push(b'\n');
+            }
+            if content::search(document, &place, &shown, resources(document, page), report)?.is_scan() {
+                report.unread(&place, "is a picture without text, such as a scan");
             }
         }
-        _ => {
-            report.unread(place, "is packed in a way that is not read here");
-            return Ok(());
-        }
-    };
-    properties(content, report);
-    if contains(content, b"dc:creator") {
-        report.add(place, Kind::Author, "an author in the XMP properties");
-    }
-    if contains(content, b"BT") && contains(content, b"ET") {
-        for line in text.lines(content) {
-            report.text(place, &line);
-        }
-    } else {
-        latin(content).lines().for_each(|line| report.text(place, line));
     }
     Ok(())
 }
 
-/// The author in the properties, and addresses in links.
-fn properties(objects: &[u8], report: &mut Report) {
-    let mut rest = objects;
-    while let Some((_, after)) = split(rest, b"/Author") {
-        let value = begin(after).trim_ascii_start();
-        let (value, _) = match value.first() {
-            Some(b'(') => literal(value.get(1..).unwrap_or_default()),
-            Some(b'<') => hexadecimal(value.get(1..).unwrap_or_default()),
-            _ => (Vec::new(), value),
-        };
-        if !value.is_empty() {
-            report.add("the properties", Kind::Author, &latin(&value));
+/// Searches a stream that is no part of a page, if it is of a kind that holds words.
+fn search_stream(document: &Document, place: &str, stream: &Stream, report: &mut Report) -> Result<(), CheckError> {
+    // Imported pages, stamps, the faces of fields and patterns all have a box.
+    if stream.dict.has(b"BBox") && !stream.dict.has(b"ShadingType") {
+        let shown = inflate(place, stream, report)?;
+        content::search(document, place, &shown, resources(document, &stream.dict), report)?;
+    } else if stream.dict.has_type(b"Metadata") {
+        match text::decode(&inflate(place, stream, report)?) {
+            Some(text) => ooxml::parts("the XMP properties", &text, report),
+            None => report.unread(place, "has properties that are no text"),
         }
-        rest = after;
     }
-    let mut rest = objects;
-    while let Some((_, after)) = split(rest, b"mailto:") {
-        let link: Vec<u8> = begin(after).iter().copied().take_while(|byte| !b"()<>? \r\n".contains(byte)).collect();
-        report.text("a link", &latin(&link));
-        rest = after;
-    }
+    Ok(())
 }
 
-/// Gathers the strings that a content stream shows.
-#[derive(Default)]
-struct Text {
-    undecoded: bool,
+/// The fonts and pictures of a page or a form; a page may have those of a parent.
+fn resources<'a>(document: &'a Document, owner: &'a Dictionary) -> Option<&'a Dictionary> {
+    let owners = std::iter::successors(Some(owner), |owner| document.get_dict_in_dict(owner, b"Parent").ok());
+    owners.take(PARENTS_MAX).find_map(|owner| document.get_dict_in_dict(owner, b"Resources").ok())
 }
 
-impl Text {
-    /// Strings between two moves to another line are one line.
-    fn lines(&mut self, content: &[u8]) -> Vec<String> {
-        let (mut lines, mut line, mut rest) = (Vec::new(), String::new(), content);
-        while let Some((first, after)) = rest.split_first() {
-            let shown;
-            (shown, rest) = match first {
-                b'(' => literal(after),
-                b'<' if !after.starts_with(b"<") => hexadecimal(after),
-                b'<' => (Vec::new(), after.get(1..).unwrap_or_default()),
-                // Td, TD, T*, Tm and ET move on.
-                b'T' if after.first().is_some_and(|next| b"dD*m".contains(next)) => {
-                    lines.push(std::mem::take(&mut line));
-                    (Vec::new(), after)
-                }
-                _ => (Vec::new(), after),
-            };
-            if !shown.is_empty() {
-                line.push_str(&self.decode(&shown));
-            }
+/// What a stream holds; nothing, and a finding, if it cannot be unpacked.
+fn inflate(place: &str, stream: &Stream, report: &mut Report) -> Result<Vec<u8>, CheckError> {
+    // An empty stream is this long once it is packed.
+    const EMPTY_BYTES: usize = 12;
+    match stream.get_plain_content_with_limit(STREAM_BYTES_MAX) {
+        Ok(bytes) if !bytes.is_empty() || stream.content.len() <= EMPTY_BYTES => {
+            return report.spend(bytes.len()).map(|()| bytes);
         }
-        lines.push(line);
-        lines
-    }
-
-    /// Text in a simple font is one byte a letter; two-byte numbers of glyphs show as control characters.
-    fn decode(&mut self, shown: &[u8]) -> String {
-        let text = match shown.strip_prefix(b"\xfe\xff") {
-            Some(wide) => latin(&wide.iter().copied().filter(|byte| *byte != 0).collect::<Vec<_>>()),
-            None => latin(shown),
-        };
-        self.undecoded |= text.chars().any(|letter| letter.is_control() && !letter.is_whitespace());
-        text
-    }
-}
-
-/// The bytes of a string in parentheses, and what follows it.
-fn literal(rest: &[u8]) -> (Vec<u8>, &[u8]) {
-    let (mut text, mut depth, mut rest) = (Vec::new(), 1_u32, rest);
-    while let Some((first, after)) = rest.split_first() {
-        rest = after;
-        match first {
-            b'\\' => {
-                let Some((escaped, after)) = rest.split_first() else { break };
-                rest = after;
-                match escaped {
-                    b'0'..=b'7' => {
-                        let more = rest.iter().take(2).take_while(|digit| matches!(digit, b'0'..=b'7')).count();
-                        let (digits, after) = rest.split_at_checked(more).unwrap_or((&[], rest));
-                        let value = digits.iter().fold(u32::from(escaped & 7), |value, digit| {
-                            value.saturating_mul(8).saturating_add(u32::from(digit & 7))
-                        });
-                        text.push(u8::try_from(value & 0xff).unwrap_or_default());
-                        rest = after;
-                    }
-                    b'n' | b'r' | b't' | b'b' | b'f' => text.push(b' '),
-                    b'\n' | b'\r' => {}
-                    other => text.push(*other),
-                }
-                continue;
-            }
-            b'(' => depth = depth.saturating_add(1),
-            b')' => depth = depth.saturating_sub(1),
-            _ => {}
+        Err(lopdf::Error::Decompress(DecompressError::MemoryLimitExceeded { limit })) => {
+            report.spend(limit)?;
+            report.unread(place, "is too large to be searched");
         }
-        if depth == 0 {
-            break;
-        }
-        text.push(*first);
+        Ok(_) | Err(_) => report.unread(place, "cannot be unpacked"),
     }
-    (text, rest)
+    Ok(Vec::new())
 }
 
-/// The bytes of a string in hexadecimal digits, and what follows it.
-fn hexadecimal(rest: &[u8]) -> (Vec<u8>, &[u8]) {
-    let (digits, after) = split(rest, b">").unwrap_or((rest, &[]));
-    let digit = |byte: &u8| char::from(*byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
-    let digits: Vec<u8> = digits.iter().filter_map(digit).collect();
-    let byte = |pair: &[u8]| pair.iter().fold(0_u8, |byte, digit| byte.wrapping_shl(4) | digit);
-    (digits.chunks(2).map(byte).collect(), after)
+/// Searches the strings within an object; one that it refers to has its own turn.
+fn strings(document: &Document, place: &str, object: &Object, report: &mut Report) {
+    let mut open = vec![object];
+    while let Some(object) = open.pop() {
+        if let Ok(text) = decode_text_string(object) {
+            text.split(['\r', '\n']).for_each(|line| report.text(place, line));
+        } else if let Ok(items) = object.as_array() {
+            open.extend(items);
+        } else if let Ok(entries) = object.as_dict().or_else(|_| object.as_stream().map(|stream| &stream.dict)) {
+            marks(document, place, entries, report);
+            open.extend(entries.iter().filter(|(key, _)| !NO_WORDS.contains(&key.as_slice())).map(|(_, value)| value));
+        }
+    }
 }
 
-/// As much as a value may have; each is looked at again only so far.
-fn begin(bytes: &[u8]) -> &[u8] {
-    bytes.get(..VALUE_MAX).unwrap_or(bytes)
-}
-
-/// Bytes as the letters of Latin-1.
-fn latin(bytes: &[u8]) -> String {
-    bytes.iter().copied().map(char::from).collect()
-}
-
-fn contains(bytes: &[u8], word: &[u8]) -> bool {
-    memmem::find(bytes, word).is_some()
-}
-
-fn split<'a>(bytes: &'a [u8], word: &[u8]) -> Option<(&'a [u8], &'a [u8])> {
-    let at = memmem::find(bytes, word)?;
-    Some((bytes.get(..at)?, bytes.get(at.checked_add(word.len())?..)?))
+/// What a dictionary is by its keys: an author, a signer, a comment, a field, or a file within the file.
+fn marks(document: &Document, place: &str, entries: &Dictionary, report: &mut Report) {
+    let text = |key: &[u8]| entries.get_deref(key, document).and_then(decode_text_string).unwrap_or_default();
+    if !text(b"Author").trim().is_empty() {
+        report.add("the properties", Kind::Author, &text(b"Author"));
+    }
+    if entries.has(b"ByteRange") {
+        report.add(&format!("the signature in {place}"), Kind::Author, &text(b"Name"));
+    }
+    let subtype = entries.get(b"Subtype").and_then(Object::as_name);
+    if entries.has(b"Rect") && subtype.is_ok_and(|subtype| !NO_MARKUP.contains(&subtype)) {
+        report.add(place, Kind::Comment, &text(b"T"));
+    }
+    // A field's name may say what its value is, which by itself is only a number.
+    let value = text(b"V");
+    if crate::pattern::search(&value).is_empty() && !value.is_empty() {
+        report.text(place, &format!("{}: {value}", text(b"T")));
+    }
+    if entries.has(b"EF") {
+        report.unread(place, "is an attached file");
+    }
+    if entries.has(b"XFA") || entries.get_deref(b"V", document).is_ok_and(|value| value.as_stream().is_ok()) {
+        report.unread(place, "is a form whose values are not read here");
+    }
 }

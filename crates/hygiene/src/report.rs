@@ -61,8 +61,9 @@ impl Report {
     }
 
     fn push(&mut self, place: &str, kind: Kind, shown: String) {
-        if self.findings.len() < FINDINGS_MAX {
-            self.findings.push(Finding { place: place.to_owned(), kind, shown });
+        let finding = Finding { place: place.to_owned(), kind, shown };
+        if self.findings.len() < FINDINGS_MAX && !(kind == Kind::Unread && self.findings.contains(&finding)) {
+            self.findings.push(finding);
         }
     }
 
@@ -77,9 +78,30 @@ impl Report {
     pub(crate) fn inflate(&mut self, from: impl Read) -> Result<io::Result<Vec<u8>>, CheckError> {
         let mut bytes = Vec::new();
         let read = from.take(self.budget.saturating_add(1)).read_to_end(&mut bytes);
-        let length = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        self.budget = self.budget.checked_sub(length).ok_or(CheckError::Inflated)?;
+        self.spend(bytes.len())?;
         Ok(read.map(|_| bytes))
+    }
+
+    /// Counts bytes that were inflated.
+    pub(crate) fn spend(&mut self, bytes: usize) -> Result<(), CheckError> {
+        self.budget = self.budget.checked_sub(u64::try_from(bytes).unwrap_or(u64::MAX)).ok_or(CheckError::Inflated)?;
+        Ok(())
+    }
+
+    /// Searches an earlier version that the file still holds, and keeps what was not found before.
+    pub(crate) fn earlier(
+        &mut self,
+        search: impl FnOnce(&mut Self) -> Result<(), CheckError>,
+    ) -> Result<(), CheckError> {
+        let mut earlier = Self::new(self.budget);
+        search(&mut earlier)?;
+        self.budget = earlier.budget;
+        for Finding { place, kind, shown } in earlier.findings {
+            if self.findings.iter().all(|known| (known.kind, &known.shown) != (kind, &shown)) {
+                self.push(&format!("{place} of an earlier version in the file"), kind, shown);
+            }
+        }
+        Ok(())
     }
 }
 

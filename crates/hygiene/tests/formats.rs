@@ -10,6 +10,7 @@ use plenary_hygiene::{
     finding::Kind,
     report::CheckError,
 };
+use plenary_tests::mutation::mutations;
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 fn office(parts: &[(&str, &str)]) -> Vec<u8> {
@@ -27,17 +28,42 @@ fn packed(bytes: &[u8]) -> Vec<u8> {
     encoder.finish().unwrap()
 }
 
-fn pdf(objects: &[(&str, &[u8])]) -> Vec<u8> {
-    let mut file = b"%PDF-1.7\n".to_vec();
-    for (number, (dictionary, stream)) in objects.iter().enumerate() {
-        file.extend(format!("{number} 0 obj\n{dictionary}\n").as_bytes());
-        if !stream.is_empty() {
-            file.extend([b"stream\n", *stream, b"\nendstream\n"].concat());
-        }
-        file.extend(b"endobj\n");
+/// A file whose one page shows object 4, the first of `objects`, with `font`.
+fn pdf(font: &str, objects: &[(&str, &[u8])]) -> Vec<u8> {
+    let pages = format!("<< /Type /Pages /Kids [3 0 R] /Count 1 {} >>", resources(font));
+    let frame: [(&str, &[u8]); 3] = [
+        ("<< /Type /Catalog /Pages 2 0 R >>", b""),
+        (&pages, b""),
+        ("<< /Type /Page /Parent 2 0 R /Contents 4 0 R >>", b""),
+    ];
+    let (mut file, mut table) = (b"%PDF-1.7\n".to_vec(), "0000000000 65535 f \n".to_owned());
+    for (number, (value, stream)) in (1..).zip(frame.iter().chain(objects)) {
+        table.push_str(&format!("{:010} 00000 n \n", file.len()));
+        let head = format!("<< {value} /Length {} >>\nstream\n", stream.len());
+        let body = if stream.is_empty() {
+            value.as_bytes().to_vec()
+        } else {
+            [head.as_bytes(), stream, b"\nendstream"].concat()
+        };
+        file.extend([format!("{number} 0 obj\n").as_bytes(), &body, b"\nendobj\n"].concat());
     }
-    file.extend(b"%%EOF\n");
+    let (size, at) = (table.lines().count(), file.len());
+    file.extend(
+        format!("xref\n0 {size}\n{table}trailer << /Size {size} /Root 1 0 R >>\nstartxref\n{at}\n%%EOF\n").bytes(),
+    );
     file
+}
+
+fn resources(font: &str) -> String {
+    format!("/Resources << /ProcSet [/ImageB] /Font << /F1 << /Type /Font {font} >> >> /XObject << /X 5 0 R >> >>")
+}
+
+const HELVETICA: &str = "/Subtype /Type1 /BaseFont /Helvetica";
+const HARMLESS: (&str, &[u8]) = ("", b"BT /F1 12 Tf (Terms and definitions) Tj ET");
+const ADDRESS: &[u8] = b"BT /F1 12 Tf (anna@example.org) Tj ET";
+
+fn kinds(file: &[u8]) -> Vec<Kind> {
+    found(file).into_iter().map(|(_, kind)| kind).collect()
 }
 
 fn found(file: &[u8]) -> Vec<(String, Kind)> {
@@ -104,41 +130,104 @@ fn what_cannot_be_unpacked_or_read_is_named() {
 }
 
 #[test]
+fn whoever_commented_or_changed_is_found_in_any_part() {
+    for (part, kind) in [
+        (r#"<w:sectPrChange w:author="A. Muster"/>"#, Kind::TrackedChange),
+        (r#"<w:cellMerge w:author="A. Muster"/>"#, Kind::TrackedChange),
+        (r#"<w15:person w15:author="A. Muster"/>"#, Kind::Author),
+        (r#"<p188:author name="A. Muster"/>"#, Kind::Author),
+        (r#"<p:cmAuthor name="A. Muster"/>"#, Kind::Author),
+        (r#"<person displayName="A. Muster"/>"#, Kind::Author),
+        (r#"<p188:cm authorId="1"/>"#, Kind::Comment),
+        (r#"<threadedComment personId="1"/>"#, Kind::Comment),
+        ("<w:p><w:t>Number</w:t><w:tab/><w:t>X1234567</w:t></w:p>", Kind::Identity),
+        ("<w:t>anna&#64;example.org</w:t>", Kind::Email),
+    ] {
+        assert_eq!(kinds(&office(&[("part.xml", part)])), [kind], "{part}");
+    }
+}
+
+#[test]
 fn a_pdf_gives_up_its_text_links_and_author() {
-    let text = b"BT /F1 12 Tf (Contact: anna@) Tj [(exam) -20 (ple.org)] TJ 0 -14 Td (passport \\130) Tj <31323334353637> Tj ET";
-    let file = pdf(&[
-        ("<< /Length 1 /Filter /FlateDecode >>", &packed(text)),
-        ("<< /Author (A. \\(M.\\) Muster) >>", b""),
-        ("<< /S /URI /URI (mailto:anna@example.org) >>", b""),
-        ("<< /Subtype /Image /Filter /DCTDecode >>", b"\xff\xd8"),
-        ("<< /Filter /LZWDecode >>", b"xx"),
-        ("<< /Filter /FlateDecode >>", b"no such bytes"),
-        ("<< >>", b"BT <00030004> Tj ET"),
-    ]);
+    let text = b"BT /F1 12 Tf (Contact: anna@) Tj 9 0 Td [(exam) -20 (ple.org)] TJ 0 -14 Td (passport \\130) Tj <31323334353637> Tj ET";
+    let file = pdf(
+        HELVETICA,
+        &[
+            ("/Filter /FlateDecode", &packed(text)),
+            ("<< /Author 6 0 R >>", b""),
+            ("(A. Muster)", b""),
+            ("<< /S /URI /URI (mailto:anna@example.org) >>", b""),
+            ("/Subtype /Image /Filter /DCTDecode", b"\xff\xd8"),
+            (&format!("/Subtype /Form /BBox [0 0 1 1] {}", resources(HELVETICA)), ADDRESS),
+            ("<< /Subtype /Widget /Rect [0 0 1 1] /T (passport) /V (123456789) >>", b""),
+            ("<< /Subtype /Highlight /Rect [0 0 1 1] /T (A. Muster) >>", b""),
+            ("/Type /Metadata", b"<dc:creator><rdf:Seq><rdf:li>A. Muster</rdf:li></rdf:Seq></dc:creator>"),
+        ],
+    );
     assert_eq!(
         found(&file),
         rows(&[
-            ("stream 1", Kind::Email),
-            ("stream 1", Kind::Identity),
+            ("page 1", Kind::Email),
+            ("page 1", Kind::Identity),
             ("the properties", Kind::Author),
-            ("a link", Kind::Email),
-            ("stream 3", Kind::Unread),
-            ("stream 4", Kind::Unread),
-            ("the document", Kind::Unread),
+            ("object 7", Kind::Email),
+            ("object 9", Kind::Email),
+            ("object 10", Kind::Identity),
+            ("object 11", Kind::Comment),
+            ("the XMP properties", Kind::Author),
         ])
     );
-    assert_eq!(found(&pdf(&[("<< /Encrypt 5 0 R >>", b"")])), rows(&[("the document", Kind::Unread)]));
-    assert_eq!(found(&pdf(&[("<< >>", b"BT (Terms and definitions) Tj ET")])), []);
+    let own = "/Subtype /Type1 /Encoding << /Differences [33 /a /at /b /period /c /h] >>";
+    assert_eq!(kinds(&pdf(own, &[("", b"BT /F1 9 Tf <212223242526> Tj ET")])), [Kind::Email]);
+    assert_eq!(found(&pdf(HELVETICA, &[HARMLESS])), []);
+}
+
+#[test]
+fn what_was_saved_over_is_found() {
+    let before = String::from_utf8(pdf(HELVETICA, &[("", ADDRESS)])).unwrap();
+    let (at, earlier) = (before.len(), before.find("xref").unwrap());
+    let file = format!("{before}4 0 obj\n<< /Length 1 >>\nstream\n \nendstream\nendobj\n");
+    let table = format!("xref\n4 1\n{at:010} 00000 n \ntrailer << /Size 5 /Root 1 0 R /Prev {earlier} >>");
+    let file = format!("{file}{table}\nstartxref\n{}\n%%EOF\n", file.len());
+    assert_eq!(found(file.as_bytes()), rows(&[("page 1 of an earlier version in the file", Kind::Email)]));
+}
+
+#[test]
+fn what_a_pdf_hides_is_named() {
+    let locked = format!(
+        "/Encrypt << /Filter /Standard /V 1 /R 2 /P -4 /O ({0}) /U ({0}) >> /ID [(a) (a)] /Root",
+        "x".repeat(32)
+    );
+    let hidden = [
+        pdf("/Subtype /Type0 /Encoding /Identity-H /DescendantFonts []", &[("", b"BT /F1 9 Tf <00410042> Tj ET")]),
+        pdf("/Subtype /Type1 /Encoding << /Differences [65 /g7 /g9] >>", &[("", b"BT /F1 9 Tf (AB) Tj ET")]),
+        pdf(HELVETICA, &[("/Filter /FlateDecode", b"no such bytes at all")]),
+        pdf(HELVETICA, &[("", b"/X Do"), ("/Subtype /Image /Width 1", b"x")]),
+        pdf(HELVETICA, &[HARMLESS, ("<< /Type /Filespec /EF << /F 6 0 R >> >>", b""), ("", b"x")]),
+        pdf(HELVETICA, &[HARMLESS, ("<< /XFA 6 0 R >>", b"")]),
+        String::from_utf8(pdf(HELVETICA, &[HARMLESS])).unwrap().replace("/Root", &locked).into_bytes(),
+    ];
+    for file in hidden {
+        assert_eq!(kinds(&file), [Kind::Unread], "{}", String::from_utf8_lossy(&file));
+    }
     assert!(matches!(check(b"%PDF-1.7\n1 0 obj << >>\nstream\nabc"), Err(CheckError::Damaged(_))));
+}
+
+#[test]
+fn no_damage_makes_the_check_panic_or_show_what_it_found() {
+    let files = [pdf(HELVETICA, &[("", ADDRESS)]), office(&[("a.xml", "<t>anna@example.org</t>")]), ADDRESS.to_vec()];
+    for file in files.iter().flat_map(|file| mutations(file, 1_000)) {
+        assert!(!format!("{:?}", check(&file)).contains("anna@example.org"));
+    }
 }
 
 /// A few kilobytes that inflate to more than the budget are refused, and not held in memory whole.
 #[test]
 fn a_bomb_is_refused() {
-    let zeros = packed(&[0; 1 << 20]);
-    let stream = ("<< /Filter /FlateDecode >>", zeros.as_slice());
-    assert_eq!(check_within(&pdf(&[stream]), 1 << 20), Ok(vec![]));
-    assert_eq!(check_within(&pdf(&[stream, stream]), 1 << 20), Err(CheckError::Inflated));
+    let file = pdf(HELVETICA, &[("/Filter /FlateDecode", &packed(&vec![b' '; 1 << 20]))]);
+    assert_eq!(check_within(&file, 1 << 20), Ok(vec![]));
+    assert_eq!(check_within(&file, 1 << 19), Err(CheckError::Inflated));
+    assert_eq!(kinds(&pdf(HELVETICA, &[("/Filter /FlateDecode", &packed(&vec![b' '; 9 << 20]))])), [Kind::Unread]);
     let text = " ".repeat(1 << 20);
     let file = office(&[("a.txt", &text), ("b.txt", " ")]);
     assert!(file.len() < 8_192);
