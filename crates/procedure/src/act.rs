@@ -92,24 +92,30 @@ pub(crate) struct Act<'a> {
     number: Option<String>,
 }
 
+/// A record, and the keys that sign it, as OpenSSH writes them.
+pub(crate) struct Signed<'a> {
+    pub(crate) record: &'a Record,
+    pub(crate) id: Digest,
+    pub(crate) keys: Vec<String>,
+}
+
 impl<'a> Act<'a> {
     pub(crate) fn new(
-        file: &'a RecordFile,
+        Signed { record, id, keys }: Signed<'a>,
         (record_type, types): (RecordType, Types),
         context: &'a Context,
         source: &'a mut (dyn Source + 'a),
     ) -> Result<Self, Stop> {
-        let record = file.record();
         let mut signatories = Vec::with_capacity(record.signers.len());
-        for (signer, signature) in record.signers.iter().zip(file.signatures()) {
+        for (signer, key) in record.signers.iter().zip(keys) {
             let capacity = Capacity::parse(signer.role.as_str())
                 .filter(|capacity| capacity.since() <= context.edition)
                 .ok_or_else(|| Stop::from(RecordRefusal::UnknownRole(signer.role.clone())))?;
-            signatories.push(Signatory { who: signer.who.clone(), capacity, key: signature.key().to_string() });
+            signatories.push(Signatory { who: signer.who.clone(), capacity, key });
         }
         Ok(Self {
             record,
-            id: file.id(),
+            id,
             record_type,
             types,
             context,
@@ -370,8 +376,13 @@ impl<'a> Act<'a> {
 
     /// Changes the state of `subject`, whose chain the record joins.
     pub(crate) fn put<T: Noun>(&mut self, subject: Subject, state: T) {
+        self.put_state(subject, state.wrap());
+    }
+
+    /// The same for a state of any kind.
+    pub(crate) fn put_state(&mut self, subject: Subject, state: SubjectState) {
         self.changed.insert(subject.clone());
-        self.known.insert(subject, Some(state.wrap()));
+        self.known.insert(subject, Some(state));
     }
 
     /// The record `id`, which stands in the chain of `subject`.

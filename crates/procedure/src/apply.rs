@@ -1,14 +1,14 @@
 //! Applies one record to the state before it.
 
-use plenary_core::{Digest, Finding, RecordFile, Subject};
+use plenary_core::{Digest, Finding, Record, RecordFile, Subject};
 use thiserror::Error;
 
 use crate::{
     act::{
-        Act, Source, Stop,
+        Act, Signed, Source, Stop,
         context::{Applied, Context},
     },
-    group::ending,
+    group::{ending, offsets},
     meeting::lifetime,
     record::{Capacity, Reach, RecordRefusal, Refusal},
     rules, signing,
@@ -76,8 +76,17 @@ pub enum ApplyError<E> {
 
 /// Applies the record in `file`, whose signatures have been verified, to the state in `view`.
 pub fn apply<V: View>(file: &RecordFile, context: &Context, view: &V) -> Result<Applied, ApplyError<V::Error>> {
+    let keys = file.signatures().iter().map(|signature| signature.key().to_string()).collect();
+    apply_signed(Signed { record: file.record(), id: file.id(), keys }, context, view)
+}
+
+pub(crate) fn apply_signed<V: View>(
+    signed: Signed<'_>,
+    context: &Context,
+    view: &V,
+) -> Result<Applied, ApplyError<V::Error>> {
     let mut viewed = Viewed { view, failure: None };
-    let result = run(file, context, &mut viewed);
+    let result = run(signed, context, &mut viewed);
     match (result, viewed.failure) {
         (_, Some(error)) => Err(ApplyError::View(error)),
         (Ok(applied), None) => Ok(applied),
@@ -86,17 +95,17 @@ pub fn apply<V: View>(file: &RecordFile, context: &Context, view: &V) -> Result<
     }
 }
 
-fn run<'a>(file: &'a RecordFile, context: &'a Context, source: &'a mut (dyn Source + 'a)) -> Result<Applied, Stop> {
-    let record = file.record();
+fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source + 'a)) -> Result<Applied, Stop> {
+    let record = signed.record;
     if record.ledger != context.ledger {
         return Err(RecordRefusal::WrongLedger { found: record.ledger, expected: context.ledger }.into());
     }
-    check_times(file, context)?;
+    check_times(record, context)?;
     let definition = types::find(&record.record_type)
         .filter(|definition| definition.record_type.about().since <= context.edition)
         .or_else(|| continuation::definition(record, context))
         .ok_or_else(|| Stop::from(RecordRefusal::UnknownType(record.record_type.clone())))?;
-    let mut act = Act::new(file, (definition.record_type, types::type_of), context, source)?;
+    let mut act = Act::new(signed, (definition.record_type, types::type_of), context, source)?;
     enter_group(&mut act)?;
     signing::check(&mut act)?;
     ending::check(&mut act)?;
@@ -106,12 +115,13 @@ fn run<'a>(file: &'a RecordFile, context: &'a Context, source: &'a mut (dyn Sour
     }
     (definition.apply)(&mut act)?;
     find_parent(&mut act);
+    offsets::find_end(&mut act);
     Ok(act.finish())
 }
 
 /// Rule L02.
-fn check_times(file: &RecordFile, context: &Context) -> Result<(), Refusal> {
-    let (record, time) = (file.record(), context.time);
+fn check_times(record: &Record, context: &Context) -> Result<(), Refusal> {
+    let time = context.time;
     if record.signed < record.at {
         return Err(RecordRefusal::HappenedLater { at: record.at, signed: record.signed }.into());
     }

@@ -17,6 +17,7 @@ use crate::{
 };
 
 pub mod rescission;
+pub mod title;
 pub mod voiding;
 pub mod waiver;
 

@@ -26,6 +26,7 @@ use crate::{
 
 pub mod circular;
 pub mod ending;
+pub mod offsets;
 pub mod ruleset;
 pub mod terms;
 pub mod working_group;

@@ -24,6 +24,7 @@ pub mod meeting;
 pub mod parent;
 pub mod patent;
 pub mod people;
+pub mod preview;
 pub mod record;
 pub mod replay;
 pub mod rules;

@@ -62,6 +62,10 @@ rules! {
     L17 = "From edition 2 on, new keys of an organisation need two of three: its key, its spare, and who vouches for it; without the spare they wait for 14 days, are confirmed, and wait for another day.";
     /// What cannot be undone waits.
     L18 = "From edition 2 on, a group is closed 14 days after its closing is recorded; until then the parent group, or who runs a quorum of the seats, can take that back, and a redaction as well.";
+    /// A table of offsets has an end.
+    L19 = "From edition 2 on, the secretariat renews a group's table of offsets; a record that is judged beyond its end says so, since a day may then begin an hour off.";
+    /// Typing errors.
+    L20 = "From edition 2 on, the secretariat corrects typing errors in a title or in an organisation's name: three characters, or a quarter of them.";
 
     /// Group ids are unique.
     R01 = "A group is established once." from "circular 1" "2017";

@@ -87,7 +87,16 @@ impl Zone {
         ordered && (1..=Self::CHANGES_MAX).contains(&self.offsets.len())
     }
 
-    fn offset(&self, moment: Moment) -> i32 {
+    /// When the clocks will have changed once more, if the table has summer and winter time: a year after its last
+    /// change but one.
+    pub fn runs_out(&self) -> Option<Moment> {
+        const WEEKS_52_MS: u64 = 52 * 7 * 24 * 60 * 60 * 1_000;
+        let [_, .., before, last] = self.offsets.as_slice() else { return None };
+        (before.offset != last.offset).then(|| before.from.0.plus_ms(WEEKS_52_MS))
+    }
+
+    /// How many minutes the clocks are ahead of UTC at `moment`.
+    pub fn offset(&self, moment: Moment) -> i32 {
         let current = self.offsets.iter().take_while(|change| change.from.0 <= moment).last();
         current.or_else(|| self.offsets.first()).map_or(0, |change| change.offset.0.minutes())
     }

@@ -8,6 +8,13 @@ use plenary_procedure::values::document::manifest;
 
 /// The offsets of the places where the group met; `UTC+14:00` has that one all the year.
 pub(crate) fn zone(name: &str) -> Value {
+    // `Europe/Zurich 2020` is the table of that year.
+    if let Some(name) = name.strip_suffix(" 2020") {
+        return json!({"name": name, "offsets": [
+            {"from": "2020-03-29T01:00:00Z", "offset": "+02:00"},
+            {"from": "2020-10-25T01:00:00Z", "offset": "+01:00"},
+        ]});
+    }
     let offsets = match name {
         "Europe/Zurich" | "Europe/Madrid" => json!([
             {"from": "2017-03-26T01:00:00Z", "offset": "+02:00"},
@@ -103,7 +110,7 @@ pub(crate) fn body(record_type: &str) -> Value {
             "evidence": {"class": "publication", "document": document("evidence")},
         }),
         "record.void" => json!({"reason": "mistake"}),
-        "record.rescind" => json!({}),
+        "record.rescind" | "title.correct" | "zone.renew" => json!({}),
         "organization.register" => json!({
             "id": "caict", "title": "CAICT", "country": "CN", "category": "sector-member",
         }),

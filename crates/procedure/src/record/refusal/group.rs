@@ -12,6 +12,19 @@ use crate::{
 /// Why a record about a group, its people or its rules is refused.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
 pub enum GroupRefusal {
+    /// A renewal of the offsets renews nothing.
+    #[error("the table is of another zone than the group's, or adds nothing to it")]
+    NoRenewal,
+
+    /// A title is changed by more than a typing error.
+    #[error("{changed} characters of the title are changed; a typing error is {most} at most")]
+    OtherTitle {
+        /// How many characters differ.
+        changed: usize,
+        /// How many may.
+        most: usize,
+    },
+
     /// The rule set that is named is not the one recorded.
     #[error("the rule set named is {found}; recorded is {expected}")]
     OtherRuleset {
@@ -161,6 +174,8 @@ pub enum GroupRefusal {
 impl GroupRefusal {
     pub(super) fn ground(&self) -> Ground {
         match self {
+            Self::NoRenewal => Ground::new("no_renewal", &rules::L19, Category::Rule),
+            Self::OtherTitle { .. } => Ground::new("other_title", &rules::L20, Category::Rule),
             Self::OtherRuleset { .. } => Ground::new("other_ruleset", &rules::L07, Category::Conflict),
             Self::TermsUnchanged => Ground::new("terms_unchanged", &rules::R04, Category::Rule),
             Self::StillCalled(_) => Ground::new("call_open", &rules::R06, Category::Rule),
@@ -191,6 +206,8 @@ impl GroupRefusal {
     /// What to do about it.
     pub(super) fn remedy(&self) -> &'static str {
         match self {
+            Self::NoRenewal => "name the group's zone, and later years",
+            Self::OtherTitle { .. } => "another title is for those to give who gave this one",
             Self::OtherRuleset { .. } => "name the rule set that is recorded",
             Self::TermsUnchanged => {
                 "record the new terms in full first, with a record ruleset that supersedes the one in force"
