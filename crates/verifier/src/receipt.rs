@@ -1,6 +1,6 @@
 //! The check of a receipt: its input, and its six steps in order.
 
-use plenary_core::{Checkpoint, CosignerKey, Demand, Digest, Policy, Receipt, Record, VerifiedRecord};
+use plenary_core::{Checkpoint, CosignerKey, Demand, Digest, Finding, Policy, Receipt, Record, VerifiedRecord};
 
 pub use crate::file::FileIdentity;
 use crate::{
@@ -161,7 +161,10 @@ fn entry_found(entry: &ReadEntry<'_>, trusted: &TrustedGenesis) -> String {
     let number = outcome.number.as_ref().map_or(String::new(), |number| format!(" as {}", plain(number)));
     let (what, height, time) = (plain(&record.record_type), outcome.height, outcome.time);
     let then = if record.ledger == trusted.ledger { String::new() } else { format!(", when it was {}", record.ledger) };
-    format!("is a record {what} that the ledger took{number} in block {height} at {time}{then}")
+    let broken = outcome.findings.iter().filter(|finding| finding.result == Finding::Broken);
+    let broken: String =
+        broken.map(|finding| format!("; it broke {}, {}", plain(&finding.rule), plain(&finding.clause))).collect();
+    format!("is a record {what} that the ledger took{number} in block {height} at {time}{then}{broken}")
 }
 
 fn signatures_found(signed: &VerifiedRecord) -> String {

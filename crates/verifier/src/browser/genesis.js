@@ -72,6 +72,7 @@ export function trustedGenesis(line, anchor) {
     cannotTell('you have not said which ledger you trust', next);
   }
   if (ledger !== anchor) {
+    if (line.at(-2) === 13) cannotTell("the receipt's line ends were changed on its way", 'fetch the receipt again');
     const next = 'check that the anchor is of this ledger; trust no hash that came with what you check';
     cannotTell(`this is of another ledger, ${ledger}, than the one that you trust`, next);
   }

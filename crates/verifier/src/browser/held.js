@@ -26,6 +26,12 @@ const BEGINNINGS = {
   dossier: 'about\0',
 };
 
+/** What macOS and Windows leave in a folder unasked. */
+const CLUTTER = /^(\.DS_Store|\._.*|desktop\.ini|Thumbs\.db)$/i;
+
+/** The files that came within the folder of a receipt, whose document lies beside that folder and not in it. */
+const inReceipts = new WeakSet();
+
 /** More than any part of a receipt may have: what is longer is refused by its length. */
 export const PART_BYTES_MAX = 70000;
 
@@ -48,14 +54,20 @@ function partOf({ name: given }, start) {
   if (name === 'seal.path') return 'path';
   if (/^[0-9]{4}\.(?:entry|proof)$/.test(name)) return name;
   if (/(^|\.)checkpoint$/.test(name)) return 'since';
-  return /(^|\.)dossier(\.tar)?$/.test(name) || isArchiveFrom(start, 'about') ? 'dossier' : 'document';
+  // One that lacks its first file, or was packed anew, is a dossier too, and is told what is wrong with it.
+  const isDossier = start.slice(257, 262) === 'ustar' && /^(\.\/)?(about\0|checkpoint\0|entries\/)/.test(start);
+  const isNamedSo = /(^|\.)dossier(\.tar)?$|\.(deliverable|meeting|contribution)\..*\.tar$/.test(name);
+  return isDossier || isNamedSo ? 'dossier' : 'document';
 }
 
 /** What a file is by its name, and whether it also begins as such a part does. */
 async function claimOf(file) {
   const start = await beginning(file);
   const part = partOf(file, start);
-  return { file, part, isAlike: start.startsWith(BEGINNINGS[part.replace(/^[0-9]{4}\./, '')] ?? '') };
+  const isStray = part === 'document' && (CLUTTER.test(file.name) || inReceipts.has(file));
+  if (isStray) return { file, part: 'unused' };
+  const isPacked = /\.(gz|tgz|zip|xz|bz2|zst|7z)$/i.test(file.name);
+  return { file, part, isPacked, isAlike: start.startsWith(BEGINNINGS[part.replace(/^[0-9]{4}\./, '')] ?? '') };
 }
 
 /** What a file is, or the parts in a receipt that comes as one archive; whatever else is in that is `unused`. */
@@ -113,7 +125,9 @@ function filesIn(folder) {
     const some = await more();
     if (some.length === 0) {
       const inner = found.map((entry) => (entry.isFile ? asFile(entry) : filesIn(entry)));
-      return (await Promise.all(inner)).flat();
+      const files = (await Promise.all(inner)).flat();
+      if (folder.name.endsWith('.receipt')) files.forEach((file) => inReceipts.add(file));
+      return files;
     }
     return read([...found, ...some]);
   };

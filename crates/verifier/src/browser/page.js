@@ -196,10 +196,15 @@ async function identities(subtle) {
 
 /** What comes of the files that are held. */
 async function judge(subtle) {
-  const anchor = at('anchor').value.replace(/\s/g, '');
+  const typed = at('anchor').value.replace(/\s/g, '');
+  const anchor = /^[0-9a-f]{64}$/i.test(typed) ? `sha256:${typed.toLowerCase()}` : typed;
   if (held.size === 0) return { reason: 'nothing has been given to check' };
   const tooMuch = surplus();
   if (tooMuch) return tooMuch;
+  if (held.size === 1 && given.some((it) => it.isPacked)) {
+    const next = 'if it holds a dossier or a receipt, unpack it and give that; if it is the document, add its receipt';
+    return { word: 'CANNOT TELL', code: 15, reason: 'this file is packed, and nothing beside it proves it', next };
+  }
   if (held.has('dossier')) {
     const dossier = await bytesOf('dossier', DOSSIER_BYTES_MAX);
     const since = held.has('since') ? await bytesOf('since') : null;

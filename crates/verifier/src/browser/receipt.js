@@ -19,7 +19,9 @@ function entryFound({ record, outcome }, ledger) {
   const number = outcome.has('number') ? ` as ${plain(outcome.get('number'))}` : '';
   const block = `in block ${outcome.get('height')} at ${outcome.get('time')}`;
   const then = record.get('ledger') === ledger ? '' : `, when it was ${record.get('ledger')}`;
-  return `is a record ${plain(record.get('type'))} that the ledger took${number} ${block}${then}`;
+  const broken = outcome.get('findings').filter((it) => it.get('result') === 'broken');
+  const rules = broken.map((it) => `; it broke ${plain(it.get('rule'))}, ${plain(it.get('clause'))}`).join('');
+  return `is a record ${plain(record.get('type'))} that the ledger took${number} ${block}${then}${rules}`;
 }
 
 function fileFound(file, record) {

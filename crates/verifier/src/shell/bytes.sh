@@ -1,7 +1,9 @@
 # ---- Bytes ---------------------------------------------------------------------------------------------------
 
-bytes_of() { wc -c <"$1"; }
-lines_of() { wc -l <"$1"; }
+# BSD's wc puts blanks before its number.
+counted() { local number && number=$(wc "$1" <"$2") && printf '%s\n' "${number// /}"; }
+bytes_of() { counted -c "$1"; }
+lines_of() { counted -l "$1"; }
 
 # read_text FILE: its lines into `lines`, their bytes into `length`, and whether the last has its line feed into `ended`.
 read_text() {

@@ -26,7 +26,8 @@ length=$(bytes_of "$work/dossier")
 ((length <= 268435456)) || malformed 'it is too long'
 # Only what is listed as a regular file with a known name is unpacked. Read from standard input, an archive is
 # not taken for a compressed one.
-tar --utc --numeric-owner --full-time -tvf - <"$work/dossier" >"$work/listed" 2>/dev/null || malformed 'it is no archive'
+tar --utc --numeric-owner --full-time -tvf - <"$work/dossier" >"$work/listed" 2>/dev/null ||
+  malformed 'it is no archive; if it is packed with gzip or zip, unpack it first'
 declare -A size_of=()
 names=() unknown='' total=0
 while IFS= read -r line; do

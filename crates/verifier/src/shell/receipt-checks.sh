@@ -48,6 +48,7 @@ for ((at = 1; at <= epochs; at++)); do
   copy "$beside/$name.entry" "$name.entry"
   copy "$beside/$name.proof" "$name.proof"
 done
+! grep -qa $'\r$' "$work/genesis" || cannot_tell "the receipt's line ends were changed on its way: dos2unix changes them back"
 trust_genesis "$work/genesis"
 held "$genesis_found"
 
@@ -57,6 +58,13 @@ check_name 2 entry
 read_entry "$work/entry"
 then=
 [[ ${record[ledger text]} == "$ledger" ]] || then=", when it was ${record[ledger text]}"
+for ((at = 0; ; at++)); do
+  finding="findings\\$at\""
+  result=${outcome[${finding}result text]-}
+  [[ -n $result ]] || break
+  [[ $result != broken ]] ||
+    then+="; it broke $(shown "${outcome[${finding}rule text]}"), $(shown "${outcome[${finding}clause text]}")"
+done
 held "is a record $(shown "${record[type text]}") that the ledger took${number:+ as$number} in block \
 ${outcome[height number]} at $taken$then"
 

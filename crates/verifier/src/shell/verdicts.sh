@@ -3,7 +3,13 @@
 # Without one of its tools this script would take honest files for forged ones.
 for tool in "${tools[@]}"; do
   type -P "$tool" >/dev/null || { printf 'CANNOT TELL   %s is not installed here\n' "$tool" && exit 15; }
+  # Those of BSD and BusyBox list, pack and match otherwise.
+  [[ ! $tool =~ ^(tar|sed|grep)$ || $("$tool" --version 2>&1) == *"(GNU $tool)"* ]] ||
+    { printf "CANNOT TELL   the %s here is not GNU's: install that, and put it first in PATH\n" "$tool" && exit 15; }
 done
+
+# An anchor is often copied without its beginning.
+[[ ! $anchor =~ ^[0-9a-fA-F]{64}$ ]] || anchor=sha256:${anchor,,}
 
 work=$(mktemp -d)
 

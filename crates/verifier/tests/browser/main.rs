@@ -237,6 +237,28 @@ fn the_page_verifies_no_dossier_without_any_record_or_with_any_two_exchanged() {
 }
 
 #[test]
+fn the_page_is_not_put_off_by_what_lies_beside_evidence() {
+    let Some((mut browser, place)) = opened(Origin::Disk) else { return };
+    let receipt = place.path().join("paper.receipt");
+    fs::create_dir(&receipt).unwrap();
+    let strays = [".DS_Store", "notes.txt"].map(|name| (name.to_owned(), b"synthetic".to_vec()));
+    for (name, bytes) in files("honest-without-file").into_iter().chain(strays) {
+        fs::write(receipt.join(name), bytes).unwrap();
+    }
+    trust(&mut browser, &anchor("honest-without-file")[7..]);
+    drop_onto(&mut browser, &[receipt]);
+    judged(&mut browser, "VERIFIED", "0");
+
+    let Some((mut browser, _place)) = opened(Origin::Disk) else { return };
+    // Without its first file, which has a block for its name and one for its text.
+    let headless = BASE64_STANDARD.encode(&dossiers()["approved.tar"][1_024..]);
+    let given =
+        [("D1.1.tar", headless.as_str()), ("D1.1.tar.gz", "H4sI")].map(|file| json!({ "anchor": "", "files": [file] }));
+    let said = answers(&mut browser, given.into());
+    assert_eq!([&said[0]["code"], &said[1]["code"]], ["16", "15"], "{said:?}");
+}
+
+#[test]
 fn files_are_picked_and_dropped() {
     pick_and_drop(Origin::Disk);
     pick_and_drop(Origin::PlainHttp);

@@ -317,16 +317,18 @@ fn newer_seal() -> Vector {
     Vector::new("epoch-seal-of-a-newer-format", 15, history.files())
 }
 
-/// Receipts of the first epoch, beside which half of a pair lies.
+/// Receipts of the first epoch, beside which half of a pair lies, or a later change alone.
 fn halves() -> Vec<Vector> {
     let history = History::of(&[replaced()]);
     let first = &history.files[0];
     let with_change = Files { epochs: history.epochs.clone(), ..first.clone() };
+    let with_two = Files { epochs: [history.epochs.clone(), history.epochs.clone()].concat(), ..first.clone() };
     vec![
-        Vector::lacking("half-a-pair-seal", first.clone(), "seal.path"),
-        Vector::lacking("half-a-pair-path-of-the-seal", first.clone(), "seal"),
-        Vector::lacking("half-a-pair-change", with_change.clone(), "epochs/0001.proof"),
-        Vector::lacking("half-a-pair-proof-of-a-change", with_change, "epochs/0001.entry"),
+        Vector::lacking("half-a-pair-seal", first.clone(), &["seal.path"]),
+        Vector::lacking("half-a-pair-path-of-the-seal", first.clone(), &["seal"]),
+        Vector::lacking("half-a-pair-change", with_change.clone(), &["epochs/0001.proof"]),
+        Vector::lacking("half-a-pair-proof-of-a-change", with_change, &["epochs/0001.entry"]),
+        Vector::lacking("epoch-second-change-without-the-first", with_two, &["epochs/0001.entry", "epochs/0001.proof"]),
     ]
 }
 

@@ -324,6 +324,7 @@ pub(crate) fn taken_line(line: &[u8]) -> Files {
 
 fn outcomes() -> Vec<Vector> {
     let rows = [
+        ("honest-with-a-broken-rule", 0, "\"met\"", "\"broken\""),
         ("outcome-not-canonical", 11, "{\"findings\"", "{ \"findings\""),
         ("outcome-of-version-2", 15, "\"v\":1}", "\"v\":2}"),
         ("outcome-of-another-kind", 11, "\"kind\":\"outcome\"", "\"kind\":\"seal\""),

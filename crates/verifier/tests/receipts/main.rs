@@ -67,7 +67,7 @@ fn names_differ() {
 #[test]
 fn rust_gives_the_expected_verdicts() {
     // A bundle has whole pairs alone; who reads the files for it refuses half of one.
-    for vector in VECTORS.iter().filter(|vector| vector.lacks.is_none()) {
+    for vector in VECTORS.iter().filter(|vector| vector.lacks.is_empty()) {
         let report = vector.report();
         let found = (report.verdict.as_str(), report.verdict.exit_code());
         assert_eq!(found, (vector.word, vector.code), "{}:\n{report}", vector.name);
@@ -112,6 +112,12 @@ fn the_protocol_shows_the_vectors() {
 }
 
 #[test]
+fn a_report_names_the_rules_that_a_record_broke() {
+    let report = VECTORS.iter().find(|vector| vector.name == "honest-with-a-broken-rule").unwrap().report();
+    assert!(report.to_string().contains("; it broke R51, ToR 2.10 (2017)"), "{report}");
+}
+
+#[test]
 fn a_text_of_the_ledger_is_one_line_and_otherwise_as_it_is() {
     let vector = VECTORS.iter().find(|vector| vector.name == "honest-notice-with-quotes-and-turns").unwrap();
     let report = vector.report().to_string();
@@ -146,6 +152,7 @@ fn without_its_tools_the_script_cannot_tell() {
     check("openssl", Some("exit 1"));
     check("ssh-keygen", Some("exit 1"));
     check("sha256sum", None);
+    check("sed", Some("echo This is not GNU sed version 4.0"));
     fn check(tool: &str, does: Option<&str>) {
         let place = tempfile::tempdir().unwrap();
         let mut path = place.path().to_str().unwrap().to_owned();
@@ -165,6 +172,19 @@ fn without_its_tools_the_script_cannot_tell() {
         assert!(output.status.code() == Some(15) && verdict.starts_with("CANNOT TELL   "), "{tool}: {said}");
         assert!(verdict.contains(tool), "{tool}: {said}");
     }
+}
+
+#[test]
+fn the_script_takes_the_wc_of_bsd_and_an_anchor_without_its_beginning() {
+    let (place, receipt) = (tempfile::tempdir().unwrap(), folder().join("honest-with-file"));
+    fs::write(place.path().join("wc"), "#!/bin/sh\nprintf '%8d\\n' $(/usr/bin/wc \"$@\")\n").unwrap();
+    fs::set_permissions(place.path().join("wc"), fs::Permissions::from_mode(0o755)).unwrap();
+    let anchor = fs::read_to_string(receipt.join("anchor")).unwrap();
+    let mut command = Command::new("bash");
+    command.args(["-c", plenary_verifier::SCRIPT, "script", "genesis", "entry", "proof", &anchor[7..71], "file"]);
+    command.current_dir(receipt).env("PATH", format!("{}:{}", place.path().display(), std::env::var("PATH").unwrap()));
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{output:?}");
 }
 
 #[test]

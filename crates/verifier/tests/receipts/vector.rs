@@ -36,8 +36,8 @@ pub(crate) struct Vector {
     pub(crate) files: Files,
     pub(crate) word: &'static str,
     pub(crate) code: u8,
-    /// The half of a pair that is left out.
-    pub(crate) lacks: Option<&'static str>,
+    /// The files that are left out.
+    pub(crate) lacks: &'static [&'static str],
 }
 
 pub(crate) fn folder() -> PathBuf {
@@ -51,12 +51,12 @@ impl Vector {
             15 => "CANNOT TELL",
             _ => "NOT VERIFIED",
         };
-        Self { name: name.to_owned(), files, word, code, lacks: None }
+        Self { name: name.to_owned(), files, word, code, lacks: &[] }
     }
 
-    /// The receipt without one file of a pair: nobody can tell what it was to show.
-    pub(crate) fn lacking(name: &str, files: Files, file: &'static str) -> Self {
-        Self { lacks: Some(file), ..Self::new(name, 15, files) }
+    /// The receipt without files that belong to others in it: nobody can tell what it was to show.
+    pub(crate) fn lacking(name: &str, files: Files, lacks: &'static [&'static str]) -> Self {
+        Self { lacks, ..Self::new(name, 15, files) }
     }
 
     /// The vector's files, by path.
@@ -79,7 +79,7 @@ impl Vector {
             contents.push(("seal".to_owned(), seal.clone()));
             contents.push(("seal.path".to_owned(), path.clone()));
         }
-        contents.retain(|(name, _)| Some(name.as_str()) != self.lacks);
+        contents.retain(|(name, _)| !self.lacks.contains(&name.as_str()));
         contents.into_iter().map(|(name, content)| (folder().join(&self.name).join(name), content)).collect()
     }
 
@@ -93,7 +93,7 @@ impl Vector {
 
     /// The check that fails, or `-`: what the file `expected` pins for all verifiers.
     pub(crate) fn check(&self) -> &'static str {
-        if self.lacks.is_some() {
+        if !self.lacks.is_empty() {
             return "-";
         }
         let report = self.report();
