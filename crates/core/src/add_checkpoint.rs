@@ -1,5 +1,5 @@
 //! The request with which a log asks a witness to cosign: a signed head, and the proof that the log only grew
-//! (`add-checkpoint` in C2SP tlog-witness).
+//! (`add-checkpoint` in C2SP tlog-witness v1.0.0).
 //!
 //! ```text
 //! old 4                                            1  the size that the witness cosigned last, 0 if none
@@ -15,14 +15,18 @@ use std::fmt;
 use thiserror::Error;
 
 use crate::{
-    checkpoint::{CHECKPOINT_BYTES_MAX, Checkpoint, CheckpointError},
+    checkpoint::{CHECKPOINT_BYTES_MAX, Checkpoint, CheckpointError, Cosignature, LogSignature},
     hash::Digest,
     merkle::PATH_LENGTH_MAX,
-    note,
+    note::{self, KeyName},
 };
 
 /// The longest such text, in bytes: a checkpoint, and a path through the highest tree.
 pub const ADD_CHECKPOINT_BYTES_MAX: usize = CHECKPOINT_BYTES_MAX + 4_096;
+
+/// How many signature lines of a request are looked at, and how many of them in the log's own name.
+const SIGNATURES_MAX: usize = 100;
+const LOG_LINES_MAX: usize = 16;
 
 /// Why a text is no such request.
 #[derive(Clone, Copy, Debug, Eq, Error, PartialEq)]
@@ -78,6 +82,28 @@ impl AddCheckpoint {
         }
         let checkpoint = Checkpoint::parse(checkpoint).map_err(AddCheckpointError::Checkpoint)?;
         Ok(Self { old, path, checkpoint })
+    }
+
+    /// Reads whatever version 1.0.0 of the specification lets a client send: signatures in any order, by any keys.
+    ///
+    /// It gives one reading for each line that may be the log's, with all lines that may be cosignatures. Where there is
+    /// none, or the head has extension lines, which no validator signs, the one reading has a signature that is nobody's.
+    pub fn readings(text: &str) -> Result<Vec<Self>, AddCheckpointError> {
+        let (above, note) = text.split_once("\n\n").ok_or(AddCheckpointError::Missing)?;
+        let split = note.split_once("\n\n").filter(|(_, lines)| lines.ends_with('\n'));
+        let origin = note.lines().next().and_then(KeyName::parse);
+        let Some(((body, lines), origin)) = split.zip(origin) else { return Self::parse(text).map(|one| vec![one]) };
+        let head: String = body.split('\n').take(3).flat_map(|line| [line, "\n"]).collect();
+        let unsigned = Self::parse(&format!("{above}\n\n{head}\n\u{2014} {origin} {}\n", note::write_bytes(&[0; 68])))?;
+        let lines = || lines.lines().take(SIGNATURES_MAX).filter(|_| body.len() < head.len());
+        let cosignatures: Vec<Cosignature> = lines().filter_map(|line| Cosignature::parse(line).ok()).collect();
+        let logs = lines().filter_map(|line| LogSignature::parse(line).ok()).filter(|log| log.name == origin);
+        let reading = |log| {
+            let checkpoint = Checkpoint { log, cosignatures: cosignatures.clone(), ..unsigned.checkpoint.clone() };
+            Self { checkpoint, ..unsigned.clone() }
+        };
+        let readings: Vec<Self> = logs.take(LOG_LINES_MAX).map(reading).collect();
+        Ok(if readings.is_empty() { vec![unsigned] } else { readings })
     }
 }
 

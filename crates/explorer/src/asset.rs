@@ -7,6 +7,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use plenary_core::Digest;
+use plenary_rpc::server::conditions;
 use plenary_verifier::page::{self, CHECK_STYLE};
 
 use crate::response;
@@ -64,8 +65,8 @@ fn of_verifier(name: &str) -> Option<Asset> {
 /// Sends a file, unless the browser has it already.
 pub(crate) fn send(asset: Asset, asked: &HeaderMap) -> Response {
     let tag = format!("\"{}\"", Digest::of(asset.bytes).to_hex());
-    let is_known = asked.get(header::IF_NONE_MATCH).is_some_and(|known| known.as_bytes() == tag.as_bytes());
-    let mut response = if is_known { StatusCode::NOT_MODIFIED.into_response() } else { asset.bytes.into_response() };
+    let unmet = conditions::unmet(asked, &tag);
+    let mut response = unmet.map_or_else(|| asset.bytes.into_response(), StatusCode::into_response);
     let headers = response.headers_mut();
     response::harden(headers);
     if asset.policy == Policy::Own {

@@ -30,6 +30,7 @@ pub use crate::methods::{
     ledger::{
         Block, BlockLine, Checkpoint, ClockWord, Genesis, LedgerHead, Tree,
         completeness::{Completeness, ProofVerdict, VerdictWord},
+        preview::Preview,
         proof::{Change, Consistency, Dossier, Receipt},
         record::{FindingWord, Record, RecordLine, RuleFinding, SignerLine},
         record_type::RecordTypeForm,

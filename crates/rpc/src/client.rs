@@ -12,7 +12,7 @@ use hyper::{
     client::conn::http1::SendRequest,
     header,
 };
-use plenary_core::{Digest, Height, Name, Subject, Tile};
+use plenary_core::{Digest, Height, MemberKey, Name, Subject, Tile};
 use serde::{Deserialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 use thiserror::Error;
@@ -24,8 +24,8 @@ use tokio::{
 use crate::{
     answer::{
         Block, BlockLine, Change, Checkpoint, Consistency, Contradiction, Contribution, Dossier, Events, Genesis,
-        Group, Health, LedgerHead, Named, NodeStatus, Page, ParentReports, Peer, PositionLine, Receipt, Record,
-        RecordLine, Registrant, Role, Submission, Validators, Version,
+        Group, Health, LedgerHead, Named, NodeStatus, Page, ParentReports, Peer, PositionLine, Preview, Receipt,
+        Record, RecordLine, Registrant, Role, Submission, Validators, Version,
     },
     client::{
         address::{Address, ConnectError},
@@ -322,6 +322,15 @@ impl Client {
     pub async fn submit(&self, record: &str, wait: Duration) -> Result<Submission, ClientError> {
         let params = json!({ "record": record, "wait_ms": wait_ms(wait) });
         self.read(self.call("ledger_submitRecord", params, wait).await?)
+    }
+
+    /// What the rules would find of a record's line; `key` is that of one of its signers, counted from zero.
+    pub async fn preview(&self, line: &str, key: Option<(usize, &MemberKey)>) -> Result<Preview, ClientError> {
+        let params = match key {
+            Some((signer, key)) => json!({ "record": line, "key": key.to_string(), "signer": signer }),
+            None => json!({ "record": line }),
+        };
+        self.read(self.call("ledger_previewRecord", params, Duration::ZERO).await?)
     }
 
     /// `ledger_submitRecord` for many records in one batch, none of which is waited for; an answer for each

@@ -41,7 +41,7 @@ use crate::{
     },
     reason::Reason,
     server::{
-        members,
+        conditions, members,
         response::{self, refusal, set_header},
     },
     view::{DocumentView, View},
@@ -128,7 +128,12 @@ impl Documents {
         let headers = parts.headers.clone();
         let found = self.work(move |documents| documents.readable(&digest, &parts)).await?;
         let (document, size) = found;
-        let part = match ByteRange::of(&headers, size) {
+        let tag = format!("\"{digest}\"");
+        if let Some(status) = conditions::unmet(&headers, &tag) {
+            return Ok((status, [(header::ETAG, tag)]).into_response());
+        }
+        let is_its = conditions::is_range_of(&headers, &tag);
+        let part = match if is_its { ByteRange::of(&headers, size) } else { RequestedRange::Whole } {
             RequestedRange::Whole => ByteRange { from: 0, length: size },
             RequestedRange::Part(part) => part,
             RequestedRange::Beyond => {
@@ -164,7 +169,9 @@ impl Documents {
             .await?;
         let mut response = match (known.is_erased, size) {
             (true, _) => StatusCode::GONE.into_response(),
-            (false, Some(_)) => StatusCode::OK.into_response(),
+            (false, Some(_)) => {
+                conditions::unmet(&parts.headers, &format!("\"{digest}\"")).unwrap_or(StatusCode::OK).into_response()
+            }
             (false, None) => StatusCode::NOT_FOUND.into_response(),
         };
         let headers = response.headers_mut();

@@ -88,7 +88,7 @@ impl From<ViewError> for Fault {
                 fault.data.missing = missing.iter().map(ToString::to_string).collect();
                 fault
             }
-            ViewError::Stopped => Self::new(Reason::NODE_STOPPED, message),
+            ViewError::Stopped | ViewError::Unable(_) => Self::new(Reason::NODE_STOPPED, message),
             ViewError::Unreadable => Self::new(Reason::INTERNAL, message),
         }
     }

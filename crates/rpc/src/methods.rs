@@ -8,7 +8,7 @@ use crate::methods::{
     deliverable::provenance,
     events::subscription,
     group::{activity, calendar, organization, role, rule, terms},
-    ledger::{completeness, proof, record, record_type, submission},
+    ledger::{completeness, preview, proof, record, record_type, submission},
     meeting::contribution,
     node::{contradiction, validator},
 };
@@ -42,6 +42,7 @@ pub(crate) fn all() -> Vec<Method> {
     methods.extend(record::methods());
     methods.extend(record_type::methods());
     methods.extend(submission::methods());
+    methods.extend(preview::methods());
     methods.extend(group::methods());
     methods.extend(role::methods());
     methods.extend(rule::methods());

@@ -4,6 +4,7 @@
 //! types go, and what a generator makes of a schema, is tried in
 //! `crates/cli/tests/clients`.
 
+use plenary_procedure::record::Category;
 use schemars::{Schema, SchemaGenerator, generate::SchemaSettings};
 use serde_json::{Map, Value, json};
 
@@ -19,6 +20,15 @@ const EXAMPLES: &str = include_str!("examples.json");
 
 /// What can go wrong with any method.
 const ALWAYS: [Reason; 4] = [Reason::RATE_LIMITED, Reason::TIMED_OUT, Reason::INTERNAL, Reason::UNKNOWN_PARAM];
+
+/// The codes with which the rules refuse a record, each with one of its many reasons.
+const REFUSALS: [(Category, &str); 5] = [
+    (Category::Signature, "unknown_key"),
+    (Category::Role, "role_not_held"),
+    (Category::Rule, "not_recorded"),
+    (Category::Conflict, "already_recorded"),
+    (Category::Document, "reservations_missing"),
+];
 
 /// The document's text, with a line feed at its end.
 pub fn document() -> String {
@@ -48,6 +58,7 @@ fn value(methods: &[Method]) -> Value {
             "license": { "name": "Apache-2.0" },
             "version": env!("CARGO_PKG_VERSION"),
         },
+        "servers": [{ "name": "a node of this machine", "url": "http://localhost:8645/rpc" }],
         "methods": methods,
         "components": { "errors": errors, "schemas": schemas(generator) },
     })
@@ -68,7 +79,13 @@ fn schemas(mut generator: SchemaGenerator) -> Map<String, Value> {
         for (name, property) in properties.into_iter().flatten() {
             // What may be left out says so, lest a client insists on it.
             if let Some(property) = property.as_object_mut().filter(|_| !required.contains(&name.as_str().into())) {
-                property.entry("default").or_insert(Value::Null);
+                let nothing = match property.get("type").and_then(Value::as_str) {
+                    Some("array") => json!([]),
+                    Some("object") => json!({}),
+                    Some("boolean") => json!(false),
+                    Some(_) | None => Value::Null,
+                };
+                property.entry("default").or_insert(nothing);
             }
         }
     }
@@ -89,11 +106,13 @@ fn words(schema: &Map<String, Value>) -> Option<Value> {
 fn describe(method: &Method, example: Option<&Value>, generator: &mut SchemaGenerator) -> Value {
     let info = method.info;
     let params: Vec<Value> = info.params.iter().map(describe_param).collect();
+    let refusals = REFUSALS.iter().filter(|_| info.name == "ledger_submitRecord");
     let errors: Vec<Value> = info
         .errors
         .iter()
         .chain(&ALWAYS)
         .map(|reason| json!({ "code": reason.code(), "message": reason.as_str() }))
+        .chain(refusals.map(|(category, reason)| json!({ "code": category.code(), "message": reason })))
         .collect();
     let mut description = json!({
         "name": info.name,

@@ -47,6 +47,8 @@ pub use crate::limits::{
 };
 
 pub(crate) mod body;
+pub(crate) mod compression;
+pub mod conditions;
 pub(crate) mod connection;
 pub(crate) mod connections;
 pub(crate) mod depth;
@@ -55,6 +57,7 @@ pub(crate) mod endpoint;
 pub(crate) mod event_stream;
 pub mod host;
 pub(crate) mod idle;
+pub(crate) mod ids;
 pub mod members;
 pub(crate) mod response;
 pub(crate) mod send_quota;
@@ -75,11 +78,13 @@ pub fn router(view: Arc<dyn View>, limit: impl Into<Limit>) -> Router {
     let endpoint = Endpoint::new(context.clone(), methods::all(), raw, limit.limiter);
     let tiles = tiles::routes(context, endpoint.clone());
     let rpc = Router::new()
-        .route("/rpc", routing::post(endpoint::post))
+        .route("/rpc", routing::post(endpoint::post).layer(middleware::from_fn(compression::gzip)))
         .route("/rpc/ws", routing::get(websocket::open))
         .route("/events", routing::get(event_stream::open))
         .with_state(endpoint);
-    let documents = Router::new().route("/openrpc.json", routing::get(describe)).with_state(document);
+    let documents = Router::new()
+        .route("/openrpc.json", routing::get(describe).layer(middleware::from_fn(compression::gzip)))
+        .with_state(document);
     rpc.merge(tiles).merge(documents)
 }
 

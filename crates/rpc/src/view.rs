@@ -55,6 +55,9 @@ pub enum ViewError {
     /// The node shuts down, or has stopped for its operator to look at.
     #[error("the node has stopped taking part")]
     Stopped,
+    /// The node takes no records for now, for a cause of its own.
+    #[error("this node takes no records now, since {0}; other nodes may")]
+    Unable(&'static str),
     /// The store cannot be read.
     #[error("the store cannot be read")]
     Unreadable,

@@ -1,4 +1,4 @@
-//! C2SP tlog-witness over HTTP, both ends: what waits for the heads of a log, and what sends them.
+//! C2SP tlog-witness v1.0.0 over HTTP, both ends: what waits for the heads of a log, and what sends them.
 //!
 //! Its one call is `POST …/add-checkpoint`. `Answer` has a variant for each status.
 
@@ -34,6 +34,9 @@ const SIZE: &str = "text/x.tlog.size";
 
 /// The call, after the address of the witness.
 const CALL: &str = "/add-checkpoint";
+
+/// The longest request, in bytes: there is room for sixteen signatures of the longest kinds that others make.
+const REQUEST_BYTES_MAX: usize = ADD_CHECKPOINT_BYTES_MAX + (128 << 10);
 
 /// What a witness makes of a head.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -81,26 +84,32 @@ async fn add(State(door): State<Arc<Door>>, request: Request) -> Response {
         response.headers_mut().extend(HeaderValue::from_str(&seconds).ok().map(|value| (header::RETRY_AFTER, value)));
         return response;
     }
-    let body = match body::read(body, ADD_CHECKPOINT_BYTES_MAX).await {
+    let body = match body::read(body, REQUEST_BYTES_MAX).await {
         Ok(body) => body,
         Err(error) => return text(error.status(), format!("{error}\n")),
     };
     let growth = str::from_utf8(&body).map_err(|_| "the body is no text".to_owned());
-    match growth.and_then(|text| AddCheckpoint::parse(text).map_err(|error| error.to_string())) {
+    match growth.and_then(|text| AddCheckpoint::readings(text).map_err(|error| error.to_string())) {
         Ok(growth) => door.judge(growth).await.into_response(),
         Err(fault) => Answer::Malformed(fault).into_response(),
     }
 }
 
 impl Door {
-    async fn judge(&self, growth: AddCheckpoint) -> Answer {
+    async fn judge(&self, readings: Vec<AddCheckpoint>) -> Answer {
         let busy = || Answer::Unable("too many heads wait".to_owned());
         let Ok(Ok(turn)) = timeout(limits::REQUEST_TIMEOUT, Arc::clone(&self.turn).acquire_owned()).await else {
             return busy();
         };
         let judge = Arc::clone(&self.judge);
         let judged = tokio::task::spawn_blocking(move || {
-            let answer = judge(&growth);
+            let mut answer = Answer::OtherLog;
+            for reading in &readings {
+                answer = judge(reading);
+                if !matches!(answer, Answer::NotSigned(_)) {
+                    break;
+                }
+            }
             // Held until the end, even if the client has gone.
             drop(turn);
             answer
@@ -249,7 +258,7 @@ mod tests {
             (growth(0).to_string(), StatusCode::OK),
             (growth(0).to_string().replace("old 0", "old 00"), StatusCode::BAD_REQUEST),
             (String::new(), StatusCode::BAD_REQUEST),
-            ("a".repeat(ADD_CHECKPOINT_BYTES_MAX + 1), StatusCode::PAYLOAD_TOO_LARGE),
+            ("a".repeat(REQUEST_BYTES_MAX + 1), StatusCode::PAYLOAD_TOO_LARGE),
         ] {
             let request = hyper::Request::post("/of/a/add-checkpoint").header(header::HOST, address.authority());
             let request = request.body(Full::new(Bytes::from(body))).unwrap();

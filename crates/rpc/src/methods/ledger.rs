@@ -16,6 +16,7 @@ use crate::{
 };
 
 pub mod completeness;
+pub(crate) mod preview;
 pub(crate) mod proof;
 pub(crate) mod record;
 pub(crate) mod record_type;

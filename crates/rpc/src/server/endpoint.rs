@@ -38,7 +38,7 @@ use crate::{
         body::{self, BodyError},
         depth,
         dispatch::{self, CallService},
-        host,
+        host, ids,
         response::{harden, refuse},
         send_quota::SendQuota,
     },
@@ -102,6 +102,20 @@ impl Endpoint {
     ///
     /// `quota` is for what waits to be sent, and `subscriptions` are those of the websocket that it came over.
     pub(crate) async fn answer(
+        &self,
+        body: Bytes,
+        client: IpAddr,
+        quota: &SendQuota,
+        subscriptions: Option<&Subscriptions>,
+    ) -> Response {
+        let Some(hidden) = ids::hide(&body) else { return self.pass_on(body, client, quota, subscriptions).await };
+        let (mut parts, answer) = self.pass_on(hidden.into(), client, quota, subscriptions).await.into_parts();
+        let answer = axum::body::to_bytes(answer, usize::MAX).await.unwrap_or_default();
+        parts.headers.remove(header::CONTENT_LENGTH);
+        Response::from_parts(parts, ids::restore(&answer).map_or(answer, Bytes::from).into())
+    }
+
+    async fn pass_on(
         &self,
         body: Bytes,
         client: IpAddr,

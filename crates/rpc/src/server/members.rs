@@ -93,11 +93,15 @@ pub(crate) fn requester(
     let authorization = parts.headers.get(header::AUTHORIZATION).map(|value| value.to_str().unwrap_or_default());
     challenges.requester(&request, authorization, view).map_err(|error| match error {
         AuthenticationError::View(error) => refuse(StatusCode::SERVICE_UNAVAILABLE, error.into()),
-        AuthenticationError::Unnamed if is_browser(parts) => {
-            Box::new(response::plain(StatusCode::UNAUTHORIZED, NO_BROWSER.to_owned()))
-        }
         AuthenticationError::Unnamed => {
-            refusal(StatusCode::UNAUTHORIZED, Fault::new(Reason::NOT_SIGNED, error.to_string()))
+            let mut response = match is_browser(parts) {
+                true => Box::new(response::plain(StatusCode::UNAUTHORIZED, NO_BROWSER.to_owned())),
+                false => refusal(StatusCode::UNAUTHORIZED, Fault::new(Reason::NOT_SIGNED, error.to_string())),
+            };
+            // Without a message, by which clients know that a text to be signed comes with it.
+            let told = format!("{SCHEME} reason=\"{}\"", error.reason());
+            set_header(response.headers_mut(), header::WWW_AUTHENTICATE.as_str(), &told);
+            response
         }
         AuthenticationError::TooMany { wait_ms } => {
             let fault = Fault::new(Reason::RATE_LIMITED, error.to_string()).retry_after(wait_ms);

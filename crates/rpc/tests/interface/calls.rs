@@ -46,6 +46,7 @@ fn examples(view: &Node) -> BTreeMap<&'static str, Value> {
         ("ledger_getRecord", json!({ "id": first.id().to_string() })),
         ("ledger_listRecords", json!({ "subject": "organization/org-0000", "limit": 1 })),
         ("ledger_listLatestRecords", json!({ "limit": 1 })),
+        ("ledger_previewRecord", json!({ "record": text(&new) })),
         ("ledger_submitRecord", json!({ "record": text(&new), "wait_ms": 1 })),
         ("ledger_getSubmission", json!({ "id": first.id().to_string() })),
         ("group_get", json!({ "group": "fg-dlt" })),

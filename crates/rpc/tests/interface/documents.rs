@@ -135,6 +135,19 @@ async fn a_named_document_is_taken_from_anybody_and_handed_out_as_a_file() {
     assert_eq!((part.status, part.body.as_slice()), (206, &text[8..]));
     assert_eq!(part.header("content-range"), "bytes 8-24/25");
     assert_eq!(node.ask("GET", &target, &[("range", "bytes=25-")], b"").await.status, 416);
+    let (tag, weak) = (got.header("etag"), format!("\"other\", W/{}", got.header("etag")));
+    for (condition, value, status) in [
+        ("if-none-match", weak.as_str(), 304),
+        ("if-none-match", "*", 304),
+        ("if-none-match", "\"other\"", 206),
+        ("if-match", &weak, 412),
+        ("if-match", tag, 206),
+        ("if-range", tag, 206),
+        ("if-range", "\"other\"", 200),
+    ] {
+        let answer = node.ask("GET", &target, &[(condition, value), ("range", "bytes=8-")], b"").await;
+        assert_eq!(answer.status, status, "{condition}: {value}");
+    }
     let head = node.ask("HEAD", &target, &[], b"").await;
     assert_eq!((head.status, head.header("content-length")), (200, "25"));
 }

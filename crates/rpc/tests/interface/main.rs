@@ -53,6 +53,7 @@ async fn post(router: &Router, body: impl Into<Body>) -> Reply {
 async fn send(router: &Router, request: Request<Body>) -> Reply {
     let response = router.clone().oneshot(request).await.unwrap();
     let status = response.status().as_u16();
+    assert!(status != 401 || response.headers().contains_key("www-authenticate"), "RFC 9110 demands it of each 401");
     let retry_after = response.headers().get("retry-after").map(|value| value.to_str().unwrap().to_owned());
     let body = response.into_body().collect().await.unwrap().to_bytes();
     let body = serde_json::from_slice(&body).unwrap_or_else(|_| String::from_utf8_lossy(&body).into());

@@ -279,3 +279,29 @@ async fn the_document_lists_every_reason() {
         assert_eq!(described["code"], reason.code(), "{}", reason.as_str());
     }
 }
+
+#[tokio::test]
+async fn an_answer_has_the_id_of_its_call_whatever_that_is() {
+    let router = open(&Node::with(0));
+    let call = |id: &Value| json!({ "jsonrpc": "2.0", "id": id, "method": "ledger_getHead" });
+    let ids = [json!(-1), json!(null), json!("-1"), json!(i64::MIN), json!(0)];
+    let batch = post(&router, ids.iter().map(call).collect::<Value>().to_string()).await.body;
+    for (at, id) in ids.iter().enumerate() {
+        let alone = post(&router, call(id).to_string()).await.body;
+        assert!(alone.get("id") == Some(id) && alone["result"].is_object(), "{alone}");
+        assert_eq!(batch[at], alone);
+    }
+}
+
+#[test]
+fn the_document_has_the_codes_of_the_rules_and_defaults_of_their_types() {
+    let document: Value = serde_json::from_str(&plenary_rpc::openrpc::document()).unwrap();
+    let submit = document["methods"].as_array().unwrap().iter().find(|it| it["name"] == "ledger_submitRecord").unwrap();
+    assert!(["1003", "unknown_key"].iter().all(|word| submit["errors"].to_string().contains(word)));
+    assert!(document["servers"][0]["url"].as_str().unwrap().ends_with("/rpc"));
+    let schemas = document["components"]["schemas"].as_object().unwrap().values();
+    for (name, property) in schemas.filter_map(|schema| schema["properties"].as_object()).flatten() {
+        let difference = |default| plenary_tests::schema::difference(&document, property, default, name);
+        assert_eq!(property.get("default").and_then(difference), None);
+    }
+}

@@ -541,3 +541,17 @@ async fn a_websocket_carries_the_same_calls_and_limits() {
     let (head, _) = upgrade(&running, &format!("origin: {}\r\n", running.url())).await;
     assert!(head.starts_with("HTTP/1.1 101"), "{head}");
 }
+
+#[tokio::test]
+async fn a_large_answer_is_packed_for_who_asks() {
+    let router = open(&Node::with(0));
+    let get = async |accepted: &str| {
+        let call = Body::from(r#"{"jsonrpc":"2.0","id":1,"method":"rpc.discover"}"#);
+        let request = Request::post("/rpc").header("accept-encoding", accepted).body(call).unwrap();
+        let (parts, body) = tower::ServiceExt::oneshot(router.clone(), request).await.unwrap().into_parts();
+        (parts.headers.contains_key("content-encoding"), axum::body::to_bytes(body, usize::MAX).await.unwrap())
+    };
+    let ((is_packed, packed), (is_forced, plain)) = (get("br, GZIP;q=0.5").await, get("gzip;q=0").await);
+    assert!(is_packed && !is_forced && packed.len() < plain.len() / 3);
+    assert!(std::io::read_to_string(flate2::read::GzDecoder::new(&packed[..])).unwrap() == plain);
+}

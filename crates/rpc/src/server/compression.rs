@@ -1,0 +1,50 @@
+//! Large answers, packed for clients that ask for it.
+//!
+//! An answer is packed whole and not while it is sent, so that it has a length, by which `send_quota` counts it.
+
+use std::io::Write as _;
+
+use axum::{
+    body::{Body, HttpBody as _, to_bytes},
+    extract::Request,
+    http::{HeaderMap, HeaderValue, StatusCode, header},
+    middleware::Next,
+    response::{IntoResponse as _, Response},
+};
+use flate2::{Compression, write::GzEncoder};
+use tokio::sync::Semaphore;
+
+/// Up to so many bytes packing saves no packet.
+const SMALL_BYTES: u64 = 1_400;
+
+/// How many answers are packed at once; further ones go as they are.
+static PACKING: Semaphore = Semaphore::const_new(4);
+
+/// Packs the answer to a request, where that is wanted and worth it.
+pub(crate) async fn gzip(request: Request, next: Next) -> Response {
+    let is_wanted = takes_gzip(request.headers());
+    let (mut parts, body) = next.run(request).await.into_parts();
+    parts.headers.append(header::VARY, HeaderValue::from_static("accept-encoding"));
+    let is_large = body.size_hint().exact().is_some_and(|bytes| SMALL_BYTES < bytes);
+    let Some(Ok(turn)) = (is_wanted && is_large).then(|| PACKING.try_acquire()) else {
+        return Response::from_parts(parts, body);
+    };
+    let bytes = to_bytes(body, usize::MAX).await;
+    let packed = tokio::task::spawn_blocking(move || {
+        let _turn = turn;
+        let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
+        encoder.write_all(&bytes.ok()?).and_then(|()| encoder.finish()).ok()
+    });
+    let Ok(Some(packed)) = packed.await else { return StatusCode::INTERNAL_SERVER_ERROR.into_response() };
+    parts.headers.remove(header::CONTENT_LENGTH);
+    parts.headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+    Response::from_parts(parts, Body::from(packed))
+}
+
+fn takes_gzip(headers: &HeaderMap) -> bool {
+    let lists = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|list| list.to_str().ok());
+    lists.flat_map(|list| list.split(',')).any(|coding| {
+        let (name, weight) = coding.split_once(';').unwrap_or((coding, "q=1"));
+        name.trim().eq_ignore_ascii_case("gzip") && weight.contains(|digit| matches!(digit, '1'..='9'))
+    })
+}
