@@ -38,13 +38,13 @@ groups:
         annotations:
           summary: "{{ $labels.validator }} cannot be reached from {{ $labels.instance }}"
       - alert: NoValidatorToSpare
-        expr: plenary_validators_reachable <= plenary_validators_needed and plenary_validators > plenary_validators_needed
+        expr: plenary_validators_voting <= plenary_validators_needed and plenary_validators > plenary_validators_needed
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "if one more validator goes, no record becomes final"
       - alert: ValidatorSilent
-        expr: scalar(max(plenary_validator_last_vote_timestamp_seconds)) - plenary_validator_last_vote_timestamp_seconds > 1800
+        expr: (plenary_validator_voting == 0 and plenary_validator_connected == 1) or scalar(max(plenary_validator_last_vote_timestamp_seconds)) - plenary_validator_last_vote_timestamp_seconds > 1800
         for: 5m
         labels: {severity: warning}
         annotations:

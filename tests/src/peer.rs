@@ -244,6 +244,27 @@ impl Raw<Gossiping> {
     }
 }
 
+impl Raw<Gossiping> {
+    /// A peer that announces each vote that it hears before anybody else does, and gives it to nobody who asks.
+    pub fn boasting(secret: &SigningKey, ledger: Digest) -> Self {
+        let id = |message: &gossipsub::Message| {
+            let (author, number) = (message.source.unwrap().to_bytes(), message.sequence_number.unwrap().to_be_bytes());
+            let digest = Digest::of_parts(&[b"plenary/gossip/v1\n", &author, &number, &message.data]);
+            gossipsub::MessageId::new(&digest.as_bytes()[..20])
+        };
+        let mut config = ConfigBuilder::default();
+        config.protocol_id(format!("/plenary/{}/agreement/1", ledger.to_hex()), Version::V1_1).message_id_fn(id);
+        config.mesh_outbound_min(0).mesh_n_low(0).mesh_n(0).mesh_n_high(0).gossip_retransimission(0);
+        config.heartbeat_initial_delay(Duration::ZERO).heartbeat_interval(Duration::from_millis(5));
+        let mut raw = Self::gossiping(secret, ledger);
+        let agreement = &mut raw.swarm.behaviour_mut().agreement;
+        *agreement =
+            gossipsub::Behaviour::new(MessageAuthenticity::Signed(keypair(secret)), config.build().unwrap()).unwrap();
+        agreement.subscribe(&topic_name(ledger, TOPICS[0])).unwrap();
+        raw
+    }
+}
+
 impl Raw<Babbling> {
     /// A peer that writes what it likes onto streams.
     pub fn babbling(secret: &SigningKey, ledger: Digest) -> Self {

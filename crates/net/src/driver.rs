@@ -192,6 +192,13 @@ impl Driver {
                 }
             }
             Control::SetPeers(peers) => self.set_peers(&peers),
+            Control::State(statement) => {
+                let peers =
+                    self.swarm.connected_peers().filter(|peer| self.connections.is_joined(PeerName::from_id(**peer)));
+                for peer in peers.copied().collect::<Vec<_>>() {
+                    self.swarm.behaviour_mut().statements.send_request(&peer, Ok(statement.clone()));
+                }
+            }
             Control::Report { peer, misbehaviour } => self.cut(peer, misbehaviour),
         }
     }
@@ -329,8 +336,8 @@ impl Driver {
             gossipsub::Event::Message { propagation_source, message_id, message } => {
                 let forwarder = PeerName::from_id(propagation_source);
                 let id = MessageId { topic, forwarder, id: message_id.0 };
-                if !self.deliver(&id, message) {
-                    self.judge(&id, MessageAcceptance::Ignore);
+                if let Err(acceptance) = self.deliver(&id, message) {
+                    self.judge(&id, acceptance);
                 }
             }
             gossipsub::Event::Subscribed { peer_id, .. } => {
@@ -356,50 +363,52 @@ impl Driver {
         }
     }
 
-    /// Hands a message to the node, or counts why not.
-    fn deliver(&mut self, id: &MessageId, message: gossipsub::Message) -> bool {
+    /// Hands a message to the node, or counts why not; it is rejected where that is the fault of who sent it.
+    fn deliver(&mut self, id: &MessageId, message: gossipsub::Message) -> Result<(), MessageAcceptance> {
         let counters = self.counters.topics.of(id.topic);
         let author = message.source.map(PeerName::from_id);
         let Some((author, quota)) = author.and_then(|author| Some((author, self.members.quota(author, id.topic)?)))
         else {
             count(&counters.unknown_author);
-            return false;
+            return Err(MessageAcceptance::Reject);
         };
         let cost = Budget::of(id.topic).cost(message.data.len());
         if !quota.take(message.sequence_number.unwrap_or_default(), Instant::now(), cost) {
             count(&counters.over_rate);
-            return false;
+            return Err(if author == id.forwarder { MessageAcceptance::Reject } else { MessageAcceptance::Ignore });
         }
         let permits = u32::try_from(cost).unwrap_or(u32::MAX);
         let Ok(held) = Arc::clone(&quota.queue).try_acquire_many_owned(permits) else {
             count(&counters.over_queue);
-            return false;
+            return Err(MessageAcceptance::Ignore);
         };
         let event = Event::Message { topic: id.topic, author, bytes: message.data, id: id.clone() };
         if self.events.messages.of(id.topic).try_send(Delivery { event, _permit: held }).is_err() {
             count(&counters.over_queue);
-            return false;
+            return Err(MessageAcceptance::Ignore);
         }
         count(&counters.delivered);
-        true
+        Ok(())
     }
 
     /// Tells a peer what this program says of itself, or the node what the peer's does.
     fn on_statement(&mut self, event: ExchangeEvent) {
         let ExchangeEvent::Message { peer, message, .. } = event else { return };
         let peer = PeerName::from_id(peer);
-        match message {
-            request_response::Message::Request { channel, .. } => {
-                if self.members.take_request(peer, Instant::now()) {
-                    // Fails only if the peer has gone.
-                    drop(self.swarm.behaviour_mut().statements.send_response(channel, self.statement.clone()));
-                }
+        let bytes = match message {
+            request_response::Message::Request { .. } if !self.members.take_request(peer, Instant::now()) => return,
+            // An empty request asks, and any other one tells.
+            request_response::Message::Request { request, channel, .. } => {
+                let told = request.unwrap_or_default();
+                let answer = if told.is_empty() { self.statement.clone() } else { Vec::new() };
+                // Fails only if the peer has gone.
+                drop(self.swarm.behaviour_mut().statements.send_response(channel, answer));
+                told
             }
-            request_response::Message::Response { response: bytes, .. } => {
-                if bytes.len() <= limits::STATEMENT_BYTES {
-                    self.tell(Event::Stated { peer, bytes });
-                }
-            }
+            request_response::Message::Response { response, .. } => response,
+        };
+        if (1..=limits::STATEMENT_BYTES).contains(&bytes.len()) {
+            self.tell(Event::Stated { peer, bytes });
         }
     }
 

@@ -10,8 +10,8 @@
 
 use libp2p::{
     gossipsub::{
-        self, ConfigBuilder, IdentTopic, IdentityTransform, MessageAuthenticity, MessageId, ValidationMode, Version,
-        WhitelistSubscriptionFilter,
+        self, ConfigBuilder, IdentTopic, IdentityTransform, MessageAuthenticity, MessageId, PeerScoreParams,
+        PeerScoreThresholds, TopicScoreParams, ValidationMode, Version, WhitelistSubscriptionFilter,
     },
     identity::Keypair,
 };
@@ -30,8 +30,14 @@ use crate::{
 pub(crate) type Behaviour = gossipsub::Behaviour<IdentityTransform, WhitelistSubscriptionFilter>;
 
 /// Heartbeats during which a message is announced, and is kept to be asked for.
-const ANNOUNCED_HEARTBEATS: usize = 3;
+const ANNOUNCED_HEARTBEATS: usize = 6;
 const KEPT_HEARTBEATS: usize = 20;
+
+/// Heartbeats within which what was asked for must come; after them another peer still announces it.
+const PROMISED_HEARTBEATS: u32 = 2;
+
+/// After so many messages beyond its rate within some seconds, a peer is not heard until they are forgotten.
+const FLOOD: f64 = 10_000.0;
 
 /// Gossip on `topic` of the ledger `ledger`, whose name both the protocol and
 /// the signed topic carry, so that nothing is replayed from another ledger.
@@ -44,6 +50,8 @@ pub(crate) fn behaviour(keypair: &Keypair, ledger: Digest, topic: Topic) -> Resu
         filter,
     )
     .map_err(|_| Error::Settings)?;
+    let (scores, thresholds) = scoring(&name);
+    behaviour.with_peer_score(scores, thresholds).map_err(|_| Error::Settings)?;
     behaviour.subscribe(&name).map_err(|_| Error::Settings)?;
     Ok(behaviour)
 }
@@ -51,6 +59,44 @@ pub(crate) fn behaviour(keypair: &Keypair, ledger: Digest, topic: Topic) -> Resu
 /// The name under which `topic` of `ledger` is gossiped.
 pub(crate) fn topic_name(ledger: Digest, topic: Topic) -> IdentTopic {
     IdentTopic::new(format!("plenary/{}/{}", ledger.to_hex(), topic.name()))
+}
+
+/// Scores that count two things alone: announcements that are not made good, and messages beyond a rate.
+///
+/// Without scores the library never forgets what it has asked for, nor asks another peer for it. With them it remembers
+/// each message for two minutes, so that a flood has to be stopped as well. Each count is squared. One broken promise
+/// leaves a peer's announcements unread for a second or two; what it sends itself is heard as ever.
+fn scoring(topic: &IdentTopic) -> (PeerScoreParams, PeerScoreThresholds) {
+    let rejected = TopicScoreParams {
+        topic_weight: 1.0,
+        time_in_mesh_weight: 0.0,
+        first_message_deliveries_weight: 0.0,
+        mesh_message_deliveries_weight: 0.0,
+        mesh_failure_penalty_weight: 0.0,
+        invalid_message_deliveries_weight: -1.0,
+        invalid_message_deliveries_decay: 0.9,
+        ..TopicScoreParams::default()
+    };
+    let scores = PeerScoreParams {
+        topics: [(topic.hash(), rejected)].into(),
+        ip_colocation_factor_weight: 0.0,
+        slow_peer_weight: 0.0,
+        behaviour_penalty_weight: -1.0,
+        behaviour_penalty_decay: 0.5,
+        retain_score: SEEN_TIME,
+        ..PeerScoreParams::default()
+    };
+    let unheard = -FLOOD * FLOOD;
+    let usual = PeerScoreThresholds::default();
+    (
+        scores,
+        PeerScoreThresholds {
+            gossip_threshold: -0.1,
+            publish_threshold: unheard,
+            graylist_threshold: unheard,
+            ..usual
+        },
+    )
 }
 
 fn config(ledger: Digest, topic: Topic) -> Result<gossipsub::Config, Error> {
@@ -74,6 +120,7 @@ fn config(ledger: Digest, topic: Topic) -> Result<gossipsub::Config, Error> {
         .gossip_lazy(ANNOUNCED_PEERS)
         .gossip_factor(0.0)
         .history_gossip(ANNOUNCED_HEARTBEATS)
+        .iwant_followup_time(budget.heartbeat.saturating_mul(PROMISED_HEARTBEATS))
         .history_length(KEPT_HEARTBEATS)
         .heartbeat_interval(budget.heartbeat)
         .heartbeat_initial_delay(budget.heartbeat)

@@ -80,11 +80,11 @@ pub const ANNOUNCED_IDS: usize = 1000;
 pub const ANNOUNCEMENTS_PER_HEARTBEAT: usize = 4;
 /// Bytes of control data in one frame: `ANNOUNCED_IDS` with room to spare.
 pub const CONTROL_BYTES: usize = 64 * KIB;
-/// Peers told at each heartbeat what we have: three heartbeats reach nearly
+/// Peers told at each heartbeat what we have: six heartbeats reach nearly
 /// all of 20 peers, and with four validators it is everyone at once.
 pub const ANNOUNCED_PEERS: usize = 6;
 /// How long a message id is remembered: an announcement lives for at most
-/// three heartbeats, and ids are what a flood of small messages costs us.
+/// six heartbeats, and ids are what a flood of small messages costs us.
 pub const SEEN_TIME: Duration = Duration::from_secs(20);
 
 /// By how many numbers a message may be behind its author's newest before it

@@ -28,6 +28,7 @@ use toml::{Table, Value, de::DeTable};
 use crate::{
     config::setting::{DefaultValue, Kind, SETTINGS, Setting, ValueSource},
     log,
+    saved::{self, SavedError},
 };
 
 /// The file's name in a node's home.
@@ -239,7 +240,7 @@ impl Settings {
     /// Puts together the defaults, the file in a node's home, variables and flags; the later wins.
     pub fn gather(home: &Path, outside: &Outside) -> Result<Self, ConfigError> {
         let path = home.join(FILE_NAME);
-        let text = fs::read_to_string(&path).map_err(|error| {
+        let text = read_text(&path).map_err(|error| {
             if error.kind() == io::ErrorKind::NotFound {
                 ConfigError::Missing { path: path.clone(), home: home.to_path_buf() }
             } else {
@@ -354,9 +355,15 @@ fn check_ports(values: &BTreeMap<&'static str, (Value, ValueSource)>) -> Result<
     Ok(())
 }
 
+/// Reads a file of settings, however an editor has saved it.
+pub fn read_text(path: &Path) -> io::Result<String> {
+    let unread = |error| io::Error::new(io::ErrorKind::InvalidData, format!("{error}; {}", SavedError::REMEDY));
+    saved::decode(&fs::read(path)?).map_err(unread)
+}
+
 /// What an installed package has put into a home's file, if that says nothing of a node yet; none if it does.
 pub fn vacant(home: &Path) -> Option<String> {
-    let text = match fs::read_to_string(home.join(FILE_NAME)) {
+    let text = match read_text(&home.join(FILE_NAME)) {
         Ok(text) => text,
         Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
         Err(_) => return None,

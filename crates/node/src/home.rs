@@ -2,6 +2,7 @@
 
 pub mod journal;
 pub mod keyfile;
+pub mod openssh;
 
 use std::{
     collections::BTreeMap,
@@ -131,7 +132,7 @@ impl Home {
     fn secret(&self, purpose: &str) -> Result<SigningKey, KeyFileError> {
         let folder = env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
         let handed = folder.map(|folder| folder.join(format!("plenary.{purpose}"))).filter(|path| path.exists());
-        keyfile::read(&handed.unwrap_or_else(|| self.key(purpose)))
+        handed.map_or_else(|| keyfile::read(&self.key(purpose)), |path| keyfile::read_credential(&path))
     }
 
     /// The cosigning keys that there are, by the numbers of their files.
@@ -153,6 +154,18 @@ impl Home {
     /// The file of the cosigning key with this number.
     pub fn cosigner(&self, number: u64) -> PathBuf {
         self.key(&format!("{COSIGNER}{number}"))
+    }
+
+    /// Makes the next cosigning key; gives its number too.
+    pub(crate) fn add_cosigner(&self) -> Result<(u64, SigningKey), HomeError> {
+        let number = |path: &Path| path.file_name()?.to_str()?.strip_prefix(COSIGNER)?.parse::<u64>().ok();
+        let number =
+            self.cosigners()?.last().and_then(|(path, _)| number(path)).map_or(0, |last| last.saturating_add(1));
+        let (path, mut seed) = (self.cosigner(number), [0; 32]);
+        getrandom::fill(&mut seed).map_err(|error| HomeError::Io { path: path.clone(), error: error.into() })?;
+        let key = SigningKey::from_bytes(&seed);
+        keyfile::create(&path, &key)?;
+        Ok((number, key))
     }
 
     /// Overwrites a file and deletes it, lastingly.
@@ -223,13 +236,21 @@ impl Home {
     }
 }
 
+/// A path as a shell reads it, for a command that somebody is told to type.
+pub fn quoted(path: impl AsRef<Path>) -> String {
+    let text = path.as_ref().display().to_string();
+    let text = if text.starts_with('-') { format!("./{text}") } else { text };
+    let is_word = |character: char| character.is_alphanumeric() || "-_./:@+,".contains(character);
+    if text.chars().all(is_word) { text } else { format!("'{}'", text.replace('\'', "'\\''")) }
+}
+
 /// Waits until a new name in the folder of `path` outlives a power cut: syncing the file alone does not see to that.
-pub(crate) fn sync_parent(path: &Path) -> io::Result<()> {
+pub fn sync_parent(path: &Path) -> io::Result<()> {
     File::open(parent(path))?.sync_all()
 }
 
 /// Makes a folder and those above it, lastingly; one that is there stays as it is.
-pub(crate) fn make_folder(path: &Path) -> io::Result<()> {
+pub fn make_folder(path: &Path) -> io::Result<()> {
     if path.is_dir() {
         return Ok(());
     }

@@ -16,6 +16,8 @@ mod node;
 mod opening;
 pub mod operations;
 mod peers;
+pub mod process;
+pub mod saved;
 mod shared;
 mod signer;
 mod start;

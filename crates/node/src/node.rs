@@ -23,6 +23,7 @@ use plenary_core::{Block, CodecError, Height, RecordError, RecordFile, VerifiedR
 use plenary_net::{Event as NetEvent, Events, Handle, MessageId, PeerName, Topic};
 use plenary_procedure::{
     execute::{Base as _, Delta, ExecuteError, Trial},
+    rules,
     state::Validators,
 };
 use plenary_rpc::view::{Submission, ViewError};
@@ -310,7 +311,7 @@ impl Node {
             self.shared.submissions.lapsed(&lapsed);
         }
         self.note_waiting();
-        self.shared.status.update(|status| status.committed = Some(clock::now()));
+        self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
         let fetched = self.sync.committed(height);
         self.follow_schedule(&delta)?;
         self.checkpoints.cosign(&mut self.signer)?;
@@ -374,6 +375,8 @@ impl Node {
         if !self.shared.status.is_disk_full() {
             self.offer_records()?;
         }
+        self.shared.note_agreement();
+        self.peers.send_heartbeat();
         // Blocks have passed these records by: the others may not have them.
         self.gossip.remind(&self.mempool.reminders(self.replica.height(), MESSAGE_BYTES_MAX));
         self.sync.aim_at_others();
@@ -404,9 +407,12 @@ impl Node {
 
     /// Tells the replica that records wait, unless a height would begin of which no block can come.
     fn offer_records(&mut self) -> Result<(), NodeError> {
-        if self.replica.round().is_some() || self.executor.is_worth_a_block(&self.mempool)? {
+        let is_due = self.replica.round().is_some() || self.executor.is_worth_a_block(&self.mempool)?;
+        if is_due {
             self.inputs.push_back(Input::RecordsWaiting);
         }
+        let now = (is_due && !self.mempool.is_empty()).then(|| (clock::now(), Instant::now()));
+        self.shared.status.update(|status| status.waiting_since = now.and(status.waiting_since).or(now));
         Ok(())
     }
 
@@ -446,17 +452,20 @@ impl Node {
             return Ok(Ok(Submission::Pending));
         }
         if self.shared.status.is_disk_full() {
-            return Ok(Err(ViewError::Stopped));
+            return Ok(Err(ViewError::Unable("its disk is nearly full")));
         }
         if let Some(index) = view.record_index(&id)? {
             return Ok(Ok(Submission::Final { index }));
         }
         let refusal = match trial.refusal(&record) {
-            // Nodes that have the rules take it; this one says in its status what it lacks.
-            Err(ExecuteError::Edition(_)) => return Ok(Err(ViewError::Stopped)),
+            Err(ExecuteError::Edition(_)) => return Ok(Err(ViewError::Unable("its program lacks the rules in force"))),
             refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.file())),
         };
         if let Some(refusal) = refusal {
+            // The signer would be told to set a clock that is right.
+            if refusal.rule().id == rules::L02.id && self.shared.has_wrong_clock(&self.shared.status.get()) {
+                return Ok(Err(ViewError::Unable("its clock is wrong")));
+            }
             self.shared.counters.refused(&refusal);
             self.shared.submissions.settle(id, Settled::Refused(refusal.clone()));
             return Ok(Ok(Submission::Refused(refusal)));
@@ -479,14 +488,13 @@ impl Node {
             NetEvent::Connected { peer } => self.on_connected(peer)?,
             NetEvent::Disconnected { peer } => {
                 self.sync.disconnected(peer);
-                self.shared.status.disconnected(peer, clock::now());
+                self.shared.status.disconnected(peer);
             }
             NetEvent::Incompatible { peer } => {
                 warn!(%peer, "a node of the set speaks for another ledger or another version of the protocol");
             }
             NetEvent::Stated { peer, bytes } => {
-                let statement = Statement::decode(&bytes);
-                self.shared.status.update(|status| status.peer(peer).program = statement);
+                self.shared.status.stated(peer, Statement::decode(&bytes), clock::now())
             }
             NetEvent::Message { topic, author, bytes, id } => self.on_message((topic, author), &bytes, id)?,
             NetEvent::Request { peer, id, bytes } => {
@@ -508,6 +516,7 @@ impl Node {
 
     fn on_connected(&mut self, peer: PeerName) -> Result<(), NodeError> {
         self.shared.status.connected(peer, clock::now());
+        self.peers.send_heartbeat();
         // The newcomer may have missed the end of the last height.
         let view = self.shared.store.view()?;
         let certificate = view.certificate(self.shared.store.head().height)?;

@@ -4,9 +4,16 @@ use std::{collections::BTreeMap, fmt, sync::Arc};
 
 use plenary_core::Moment;
 use plenary_net::{Handle, Misbehaviour, PeerName, Topic};
+use plenary_procedure::values::Text;
 use tracing::{debug, warn};
 
-use crate::{clock, shared::Shared};
+use crate::{
+    clock,
+    shared::{
+        Shared,
+        statement::{Heartbeat, Statement},
+    },
+};
 
 /// How often at most the errors of one node are logged.
 const LOGGED_EVERY_MS: u64 = 10_000;
@@ -40,6 +47,15 @@ impl Peers {
         match self.net.set_peers(self.shared.peers()) {
             Ok(()) => self.is_outdated = false,
             Err(error) => debug!(%error, "the network was not told of its nodes yet"),
+        }
+    }
+
+    /// Tells the others that the loop moves, and whether this node votes.
+    pub(crate) fn send_heartbeat(&self) {
+        let heartbeat = Heartbeat { votes: self.shared.votes(&self.shared.status.get()), clock: Text(clock::now()) };
+        let statement = Statement { heartbeat: Some(heartbeat), ..Statement::own(self.shared.store.ledger().newest()) };
+        if let Err(error) = self.net.state(statement.encode()) {
+            debug!(%error, "a heartbeat was not sent");
         }
     }
 

@@ -167,6 +167,10 @@ impl Signer {
         }
         for (path, secret) in self.home.cosigners()? {
             if schedule.is_retired(secret.verifying_key().as_bytes()) {
+                // A validator that was removed has no later one, and a home without any does not open.
+                if self.home.cosigners()?.len() == 1 {
+                    self.home.add_cosigner()?;
+                }
                 self.home.destroy(&path)?;
                 info!(key = %path.display(), "a cosigning key of an epoch that is closed was deleted");
             }

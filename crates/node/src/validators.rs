@@ -48,6 +48,8 @@ pub(crate) struct Schedule {
     pub(crate) upcoming: Option<Arc<EpochValidators>>,
     /// Present, future and former validators, each by its latest keys first.
     pub(crate) known: Vec<ValidatorSeat>,
+    /// The validators that have had a seat, and have none now.
+    pub(crate) former: Vec<Name>,
     /// The validators of the last epoch that is settled which have yet to publish keys for one after it.
     pub(crate) unprepared: Vec<Name>,
     spent: Vec<Digest>,
@@ -127,6 +129,7 @@ impl Schedule {
             current: Arc::new(EpochValidators::of(current)?),
             upcoming: epoch(upcoming)?,
             known,
+            former: validators.former.iter().map(|seat| seat.name.0.clone()).collect(),
             spent: validators.spent.clone(),
         })
     }

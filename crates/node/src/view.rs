@@ -131,10 +131,10 @@ impl View for NodeView {
                 ..PeerStatus::default()
             };
             let seen = if is_own { own } else { seen };
-            let reach = match (is_own, seen.since) {
+            let reach = match (is_own, seen.is_reachable()) {
                 (true, _) => Reach::Own,
-                (false, Some(_)) => Reach::Connected,
-                (false, None) => Reach::Unreachable,
+                (false, true) => Reach::Connected,
+                (false, false) => Reach::Unreachable,
             };
             ValidatorView {
                 name: seat.validator.name.clone(),

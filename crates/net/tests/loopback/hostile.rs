@@ -148,3 +148,26 @@ async fn a_reported_peer_is_cut_off() {
     assert_eq!(nodes[0].handle.counts().cuts, 1);
     assert_untouched(&mut nodes).await;
 }
+
+/// Author and reader have no link; of the two between them one promises each message first, and delivers none.
+#[tokio::test]
+async fn what_one_peer_only_announces_comes_from_another() {
+    let (mut author, mut bearer, mut reader) = (Node::start(151).await, Node::start(152).await, Node::start(153).await);
+    let (mut boaster, name) = (Raw::boasting(&[154; 32].into(), ledger()), raw(154).1);
+    let peers =
+        vec![author.peer_without_address(), bearer.peer(), reader.peer_without_address(), Peer { name, address: None }];
+    bearer.handle.set_peers(peers.clone()).unwrap();
+    for node in [&mut author, &mut reader] {
+        node.handle.set_peers(peers.clone()).unwrap();
+        node.until_connected(bearer.name).await;
+        boaster.dial(&node.target());
+    }
+    tokio::spawn(async move { boaster.until(|_| None::<()>).await });
+    author.until_connected(name).await;
+    reader.until_connected(name).await;
+    for message in [b"one", b"two", b"six"] {
+        author.handle.publish(Topic::Agreement, message.to_vec()).unwrap();
+        bearer.until_message(Topic::Agreement, author.name, message).await;
+        reader.until_message(Topic::Agreement, author.name, message).await;
+    }
+}

@@ -56,6 +56,9 @@ pub enum Loss {
     /// There is no file.
     #[error("it is missing")]
     Missing,
+    /// It was put aside, since its key had signed what it does not know.
+    #[error("it was put aside when its key had signed elsewhere, as from a copy of this home")]
+    Silenced,
     /// The file is of an earlier block than the ledger.
     #[error("it is older than the ledger in the store")]
     Stale,
@@ -156,7 +159,8 @@ impl JournalFile {
         let file = match opened {
             Ok(file) => file,
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                return Err(lost(path, Loss::Missing));
+                let is_silenced = path.with_extension("silenced").exists();
+                return Err(lost(path, if is_silenced { Loss::Silenced } else { Loss::Missing }));
             }
             Err(error) => return Err(io(error)),
         };

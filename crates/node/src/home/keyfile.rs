@@ -14,14 +14,22 @@ use ssh_key::{
     public::Ed25519PublicKey,
 };
 use thiserror::Error;
+use zeroize::Zeroizing;
 
-use crate::home::{hand_over, sync_parent};
+use crate::{
+    home::{
+        hand_over,
+        openssh::{self, Hold},
+        quoted, sync_parent,
+    },
+    saved,
+};
 
 /// Why a key file cannot be used.
 #[derive(Debug, Error)]
 pub enum KeyFileError {
     /// Someone else can read the file.
-    #[error("the key file can be read by others\n  {path} has mode {mode:04o}\n  do: chmod 600 {path}", path = path.display())]
+    #[error("the key file can be read by others\n  {path} has mode {mode:04o}\n  do: chmod 600 {path}", path = quoted(path))]
     Readable {
         /// The file.
         path: PathBuf,
@@ -29,13 +37,13 @@ pub enum KeyFileError {
         mode: u32,
     },
     /// There is no such file.
-    #[error("there is no key file {path}\n  do: put the file back where it was, readable by its owner alone; no backup has it", path = path.display())]
+    #[error("there is no key file {path}\n  do: put the file back where it was, readable by its owner alone; no backup has it", path = quoted(path))]
     Missing {
         /// The file.
         path: PathBuf,
     },
     /// The file cannot be read or written.
-    #[error("the key file {path} cannot be used: {error}\n  do: check the path, its permissions and the disk", path = path.display())]
+    #[error("the key file {path} cannot be used: {error}\n  do: check the path, its permissions and the disk", path = quoted(path))]
     Io {
         /// The file.
         path: PathBuf,
@@ -43,13 +51,13 @@ pub enum KeyFileError {
         error: io::Error,
     },
     /// The file holds no Ed25519 key in OpenSSH's format.
-    #[error("{path} holds no OpenSSH Ed25519 private key\n  do: put the right file back; no backup has it", path = path.display())]
+    #[error("{path} holds no OpenSSH Ed25519 private key\n  do: put the right file back; no backup has it", path = quoted(path))]
     Format {
         /// The file.
         path: PathBuf,
     },
     /// The key is protected by a passphrase.
-    #[error("the key in {path} is protected by a passphrase, which a program that runs alone cannot be asked for\n  do: ssh-keygen -p -f {path} takes it off", path = path.display())]
+    #[error("the key in {path} is protected by a passphrase, which a program that runs alone cannot be asked for\n  do: ssh-keygen -p -f {path} takes it off", path = quoted(path))]
     Passphrase {
         /// The file.
         path: PathBuf,
@@ -58,6 +66,16 @@ pub enum KeyFileError {
 
 /// Reads an unprotected key that nobody but its owner can read.
 pub fn read(path: &Path) -> Result<SigningKey, KeyFileError> {
+    read_unless(path, 0o077)
+}
+
+/// Reads a key that systemd hands to the service. From version 254 on it grants that by an access list, whose mask
+/// looks like a right of the group: mode 0440.
+pub(crate) fn read_credential(path: &Path) -> Result<SigningKey, KeyFileError> {
+    read_unless(path, 0o037)
+}
+
+fn read_unless(path: &Path, forbidden: u32) -> Result<SigningKey, KeyFileError> {
     let io = |error| KeyFileError::Io { path: path.to_path_buf(), error };
     let metadata = fs::metadata(path).map_err(|error| {
         if error.kind() == io::ErrorKind::NotFound {
@@ -67,16 +85,15 @@ pub fn read(path: &Path) -> Result<SigningKey, KeyFileError> {
         }
     })?;
     let mode = metadata.permissions().mode() & 0o7777;
-    if mode & 0o077 != 0 {
+    if mode & forbidden != 0 {
         return Err(KeyFileError::Readable { path: path.to_path_buf(), mode });
     }
-    let text = fs::read_to_string(path).map_err(io)?;
-    let key = PrivateKey::from_openssh(&text).map_err(|_| KeyFileError::Format { path: path.to_path_buf() })?;
-    if key.is_encrypted() {
-        return Err(KeyFileError::Passphrase { path: path.to_path_buf() });
+    let text = saved::decode(&fs::read(path).map_err(io)?).ok().map(Zeroizing::new);
+    match text.and_then(|text| openssh::read_private(&text)) {
+        Some((_, Hold::Memory(secret))) => Ok(*secret),
+        Some((_, Hold::Protected)) => Err(KeyFileError::Passphrase { path: path.to_path_buf() }),
+        Some((_, Hold::Elsewhere)) | None => Err(KeyFileError::Format { path: path.to_path_buf() }),
     }
-    let pair = key.key_data().ed25519().ok_or_else(|| KeyFileError::Format { path: path.to_path_buf() })?;
-    Ok(SigningKey::from_bytes(pair.private.as_ref()))
 }
 
 /// Writes a key into a new file that only its owner can read; an existing file stays as it is.
@@ -110,6 +127,10 @@ mod tests {
         fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
         let error = read(&path).unwrap_err().to_string();
         assert!(error.contains("has mode 0640") && error.contains("do: chmod 600"), "{error}");
+        for (mode, is_read) in [(0o440, true), (0o444, false)] {
+            fs::set_permissions(&path, fs::Permissions::from_mode(mode)).unwrap();
+            assert_eq!(read_credential(&path).is_ok(), is_read, "{mode:o}");
+        }
     }
 
     #[test]

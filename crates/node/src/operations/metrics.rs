@@ -78,6 +78,21 @@ fn show_validators(shared: &Shared, status: &Status, registry: &mut Registry) {
     let named = || seats.iter().map(|seat| (seat.validator.name.to_string(), seat));
     let reach = named().map(|(name, seat)| (name, u64::from(shared.is_reachable(seat, status))));
     show_each(registry, "validator_connected", "Whether this node reaches the validator", "validator", reach);
+    shared.counters.know(seats.iter().map(|seat| seat.validator.name.as_str()));
+    let voting: Vec<_> = named().map(|(name, seat)| (name, u64::from(shared.is_voting(seat, status)))).collect();
+    show(
+        registry,
+        "validators_voting",
+        "Validators that would vote on the next block",
+        voting.iter().map(|it| it.1).sum(),
+    );
+    show_each(
+        registry,
+        "validator_voting",
+        "Whether the validator would vote on the next block",
+        "validator",
+        voting.into_iter(),
+    );
     let vote = named().filter_map(|(name, seat)| {
         let is_own = shared.is_own(seat);
         let voted = if is_own { status.voted } else { status.peers.get(&seat.peer).and_then(|seen| seen.voted) };

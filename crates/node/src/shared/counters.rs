@@ -87,15 +87,20 @@ impl Counters {
         for outcome in ["decided", "passed"] {
             drop(counters.rounds.get_or_create(&Ending { outcome }));
         }
-        for validator in validators {
-            let seat = Seat { validator: validator.to_owned() };
-            drop(counters.missed_rounds.get_or_create(&seat));
-            drop(counters.contradictions.get_or_create(&seat));
-        }
+        counters.know(validators);
         for record_type in RecordType::all() {
             drop(counters.records.get_or_create(&Kind { r#type: record_type.as_str() }));
         }
         counters
+    }
+
+    /// Gives validators their counters at zero: an alert sees a first contradiction only as a rise from there.
+    pub(crate) fn know<'a>(&self, validators: impl Iterator<Item = &'a str>) {
+        for validator in validators {
+            let seat = Seat { validator: validator.to_owned() };
+            drop(self.missed_rounds.get_or_create(&seat));
+            drop(self.contradictions.get_or_create(&seat));
+        }
     }
 
     /// Registers the numbers under their names.

@@ -1,16 +1,19 @@
 //! The health checks: what must hold for a node to be of use, in words that an operator can act on.
 
+use std::time::Duration;
+
 use plenary_consensus::Participation;
-use plenary_core::{Clock, Moment, Name};
+use plenary_core::{Clock, Name};
 use plenary_rpc::view::Check;
 use rustix::fs::{StatVfsMountFlags, statvfs};
 use tokio::time::Instant;
 
 use crate::{
     clock,
+    home::journal::Loss,
     shared::{
         Shared,
-        status::{Status, Trouble},
+        status::{PeerStatus, Status, Trouble},
     },
     validators::ValidatorSeat,
 };
@@ -20,8 +23,17 @@ const MIB: u64 = 1_048_576;
 
 /// What an operator reads after the key was used elsewhere.
 const SILENCED: &str = "this node's key has signed what its journal does not know: another process uses it, or the \
-                        home was put back from a copy; it only follows. Make new keys with plenary validators prepare \
-                        --new-key, and have the validators changed";
+                        home was put back from a copy; it only follows";
+
+/// How a validator that only follows gets its seat back.
+const NEW_KEYS: &str = "Stop it, make new keys with plenary validators prepare --new-key, start it, and have the \
+                        validators changed; put no old journal back";
+
+/// How long records may wait without a block: rounds of proposers that are away take some seconds each.
+const STALLED_AFTER: Duration = Duration::from_secs(15);
+
+/// So many blocks behind, a node is still in time for the next.
+const LAG_MAX: u64 = 10;
 
 /// What an operator reads after the replica has stopped for good.
 const HALTED: &str = "a quorum decided what this node refuses; it has stopped taking part";
@@ -36,6 +48,7 @@ impl Shared {
             self.agreement(&status),
             self.disk(&status),
             takes_part(self, &status),
+            progress(&status),
         ];
         let beside = self.clock(&status).into_iter().chain(self.witnessed(&status)).chain(self.rules(&status));
         own.into_iter()
@@ -46,18 +59,43 @@ impl Shared {
             .collect()
     }
 
-    /// Which validators are reachable from here, and which are not.
+    /// Which validators are connected to this node, and which are not.
     pub(crate) fn reach(&self) -> (Vec<Name>, Vec<Name>) {
-        let status = self.status.get();
-        let schedule = self.schedule();
+        let (status, schedule) = (self.status.get(), self.schedule());
+        let is_connected = |peer| status.peers.get(peer).is_some_and(|seen| seen.since.is_some());
         let (here, gone): (Vec<&ValidatorSeat>, Vec<&ValidatorSeat>) =
-            schedule.current.seats.iter().partition(|seat| self.is_reachable(seat, &status));
+            schedule.current.seats.iter().partition(|seat| self.is_own(seat) || is_connected(&seat.peer));
         let names = |seats: Vec<&ValidatorSeat>| seats.iter().map(|seat| seat.validator.name.clone()).collect();
         (names(here), names(gone))
     }
 
     pub(crate) fn is_reachable(&self, seat: &ValidatorSeat, status: &Status) -> bool {
-        self.is_own(seat) || status.peers.get(&seat.peer).is_some_and(|seen| seen.since.is_some())
+        self.is_own(seat) || status.peers.get(&seat.peer).is_some_and(PeerStatus::is_reachable)
+    }
+
+    /// Whether a validator can be counted on for the next block.
+    pub(crate) fn is_voting(&self, seat: &ValidatorSeat, status: &Status) -> bool {
+        if self.is_own(seat) { self.votes(status) } else { status.peers.get(&seat.peer).is_some_and(PeerStatus::votes) }
+    }
+
+    /// Whether this node can.
+    pub(crate) fn votes(&self, status: &Status) -> bool {
+        let takes_part =
+            matches!(status.participation, Some((Participation::Votes | Participation::ChecksDoubleSign, _)));
+        let lag =
+            status.behind.map_or(0, |(target, _)| target.as_u64().saturating_sub(self.store.head().height.as_u64()));
+        let has_rules = self.rules(status).is_none_or(|check| check.holds);
+        takes_part && lag <= LAG_MAX && status.disk_full.is_none() && has_rules && !self.has_wrong_clock(status)
+    }
+
+    pub(crate) fn has_wrong_clock(&self, status: &Status) -> bool {
+        self.clock(status).is_some_and(|check| !check.holds)
+    }
+
+    /// Writes down since when too few validators vote.
+    pub(crate) fn note_agreement(&self) {
+        let since = self.agreement(&self.status.get()).since;
+        self.status.update(|status| status.too_few_since = since);
     }
 
     /// Whether this node has every block that others have.
@@ -71,25 +109,25 @@ impl Shared {
         Check { name: "ledger", holds: behind.is_none(), words, since: behind.map(|(_, since)| since) }
     }
 
-    /// Whether enough validators are reachable for a record to become final.
+    /// Whether enough validators vote for a record to become final.
     pub(crate) fn agreement(&self, status: &Status) -> Check {
         let schedule = self.schedule();
         let (seats, needed) = (&schedule.current.seats, schedule.current.policy.quorum());
-        let missing: Vec<&ValidatorSeat> = seats.iter().filter(|seat| !self.is_reachable(seat, status)).collect();
-        let gone = missing.iter().map(|seat| status.peers.get(&seat.peer).and_then(|seen| seen.gone));
-        let since =
-            lost_at(gone.map(|gone| gone.unwrap_or(self.started)).collect(), seats.len().saturating_sub(needed));
+        let lacking = seats.iter().filter(|seat| !self.is_voting(seat, status));
+        let (idle, missing): (Vec<&ValidatorSeat>, Vec<_>) = lacking.partition(|seat| self.is_reachable(seat, status));
         let reachable = seats.len().saturating_sub(missing.len());
-        let words = if missing.is_empty() {
-            format!("{reachable} of {} validators are reachable", seats.len())
-        } else {
-            let missing: Vec<&str> = missing.iter().map(|seat| seat.validator.name.as_str()).collect();
-            format!(
-                "{reachable} of {} validators are reachable, {needed} are needed; not reachable: {}",
-                seats.len(),
-                missing.join(", ")
-            )
-        };
+        let voting = reachable.saturating_sub(idle.len());
+        let mut words = format!("{reachable} of {} validators are reachable", seats.len());
+        if voting < seats.len() {
+            words.push_str(&format!(", {needed} are needed"));
+        }
+        for (what, seats) in [("not reachable", missing), ("reachable, and not voting", idle)] {
+            let names: Vec<&str> = seats.iter().map(|seat| seat.validator.name.as_str()).collect();
+            if !names.is_empty() {
+                words.push_str(&format!("; {what}: {}", names.join(", ")));
+            }
+        }
+        let since = (voting < needed).then(|| status.too_few_since.unwrap_or_else(clock::now));
         Check { name: "agreement", holds: since.is_none(), words, since }
     }
 
@@ -140,8 +178,11 @@ impl Shared {
             return Check { name, holds: false, words, since: None };
         }
         if let Some((free, since)) = status.disk_full {
-            let free = free / MIB;
-            let words = format!("only {free} MiB are free on the disk; it takes part again once there is room");
+            let (free, reserve) = (free / MIB, self.disk_reserve / MIB);
+            let words = format!(
+                "only {free} MiB are free on the disk; it takes part again once there is room: {reserve} MiB, as \
+                 disk_reserve_mib says. Delete nothing in its home"
+            );
             return Check { name, holds: false, words, since: Some(since) };
         }
         let free = mount.map_or(0, |mount| mount.f_bavail.saturating_mul(mount.f_frsize)) / MIB;
@@ -150,17 +191,28 @@ impl Shared {
     }
 }
 
-/// When the reachable became too few, if they are: when one more went than can be spared.
-fn lost_at(mut gone: Vec<Moment>, spared: usize) -> Option<Moment> {
-    gone.sort_unstable();
-    gone.get(spared).copied()
+/// Whether blocks come for the records that wait, whatever validators say of themselves.
+fn progress(status: &Status) -> Check {
+    let stalled = status.waiting_since.filter(|(_, began)| STALLED_AFTER <= began.elapsed());
+    let words = match stalled {
+        Some(_) => {
+            "records wait, and no block comes; nothing is lost. Each operator asks plenary doctor of its own node"
+        }
+        None => "no record waits for long",
+    };
+    Check {
+        name: "progress",
+        holds: stalled.is_none(),
+        words: words.to_owned(),
+        since: stalled.map(|(since, _)| since),
+    }
 }
 
 fn takes_part(shared: &Shared, status: &Status) -> Check {
     let name = "participation";
     let stopped = |words: &str, since| Check { name, holds: false, words: words.to_owned(), since: Some(since) };
     match status.participation {
-        Some((Participation::Silenced(_), since)) => return stopped(SILENCED, since),
+        Some((Participation::Silenced(_), since)) => return stopped(&format!("{SILENCED}. {NEW_KEYS}"), since),
         Some((Participation::Halted { .. }, since)) => return stopped(HALTED, since),
         Some((
             Participation::Votes | Participation::ChecksDoubleSign | Participation::HasNoSeat | Participation::HasNoKey,
@@ -171,15 +223,19 @@ fn takes_part(shared: &Shared, status: &Status) -> Check {
     let Some((trouble, since)) = &status.trouble else {
         let words = match shared.seat() {
             Some(_) => "this node takes part",
+            None if shared.schedule().former.iter().any(|name| name.as_str() == shared.name) => {
+                "this node follows: it has no seat in this epoch, since a change of the validators took it away; it may \
+                 be stopped, or gets one again as a newcomer does"
+            }
             None => "this node follows: it has no seat in this epoch",
         };
         return Check { name, holds: true, words: words.to_owned(), since: None };
     };
     let words = match trouble {
         Trouble::Observes => "this node follows without a seat".to_owned(),
+        Trouble::JournalLost(Loss::Silenced) => format!("{SILENCED}. {NEW_KEYS}"),
         Trouble::JournalLost(loss) => format!(
-            "this node cannot know what it has signed: its journal cannot be used ({loss}); it only follows. Make \
-             new keys with plenary validators prepare --new-key, and have the validators changed"
+            "this node cannot know what it has signed: its journal cannot be used ({loss}); it only follows. {NEW_KEYS}"
         ),
         Trouble::StoreBehind(lead) => format!(
             "this node has lost blocks that its journal tells of; it fetches them from the others, {lead}, and then \
@@ -191,21 +247,15 @@ fn takes_part(shared: &Shared, status: &Status) -> Check {
 
 #[cfg(test)]
 mod tests {
+    use plenary_core::Moment;
+
     use super::*;
 
-    #[test]
-    fn a_quorum_is_lost_when_one_more_goes_than_can_be_spared() {
-        let at = |ms| Moment::from_ms(ms).unwrap();
-        //    when validators went, how many can be spared, since when they are too few
-        for (gone, spared, since) in [
-            (vec![], 1, None),
-            (vec![7], 1, None),
-            (vec![9, 7], 1, Some(9)),
-            (vec![9, 7, 8], 1, Some(8)),
-            (vec![7], 0, Some(7)),
-        ] {
-            let gone: Vec<Moment> = gone.into_iter().map(at).collect();
-            assert_eq!(lost_at(gone.clone(), spared), since.map(at), "{gone:?}");
-        }
+    #[tokio::test(start_paused = true)]
+    async fn silence_is_a_fault_only_while_records_wait() {
+        let waiting = Status { waiting_since: Some((Moment::default(), Instant::now())), ..Status::default() };
+        assert!(progress(&waiting).holds);
+        tokio::time::advance(STALLED_AFTER).await;
+        assert_eq!((progress(&waiting).holds, progress(&Status::default()).holds), (false, true));
     }
 }

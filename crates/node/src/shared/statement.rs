@@ -1,6 +1,6 @@
-//! What a program says of itself to the other nodes when they connect.
+//! What a program says of itself to the other nodes: when they connect, and from its loop every second.
 
-use plenary_core::Digest;
+use plenary_core::{Digest, Moment};
 use plenary_procedure::values::{Edition, Text};
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +11,18 @@ pub(crate) struct Statement {
     pub(crate) program: String,
     /// The editions of the rules that it has beside the first.
     pub(crate) editions: Vec<StatedEdition>,
+    /// How the node is, if its loop says this.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) heartbeat: Option<Heartbeat>,
+}
+
+/// What a node's loop says of itself. While no record waits, this stands in for its votes.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub(crate) struct Heartbeat {
+    /// Whether it would vote on the next block.
+    pub(crate) votes: bool,
+    /// What its clock says.
+    pub(crate) clock: Text<Moment>,
 }
 
 /// An edition that a program has.
@@ -28,7 +40,11 @@ impl Statement {
         let had = Edition::ALL.into_iter().filter(|edition| *edition <= newest);
         let stated =
             |edition: Edition| Some(StatedEdition { number: edition.number(), digest: Text(edition.digest()?) });
-        Self { program: env!("CARGO_PKG_VERSION").to_owned(), editions: had.filter_map(stated).collect() }
+        Self {
+            program: env!("CARGO_PKG_VERSION").to_owned(),
+            editions: had.filter_map(stated).collect(),
+            heartbeat: None,
+        }
     }
 
     /// The statement as it is sent.

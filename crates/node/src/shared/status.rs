@@ -3,6 +3,7 @@
 use std::{
     collections::BTreeMap,
     sync::{Mutex, MutexGuard, PoisonError},
+    time::Duration,
 };
 
 use plenary_consensus::Participation;
@@ -20,18 +21,33 @@ use crate::{
 pub(crate) struct PeerStatus {
     /// Since when it is connected; none if it is not.
     pub(crate) since: Option<Moment>,
-    /// When it went, if it was connected before.
-    pub(crate) gone: Option<Moment>,
     /// The last height that it has decided, by its own words.
     pub(crate) height: Option<Height>,
     /// When its last message came.
     pub(crate) at: Option<Moment>,
     /// When its last vote came.
     pub(crate) voted: Option<Moment>,
-    /// What its clock said when it last proposed a block.
+    /// What its clock said last, in a heartbeat or a block that it proposed.
     pub(crate) clock: Option<ClockReading>,
     /// What its program said of itself when it last connected.
     pub(crate) program: Option<Statement>,
+    /// When its loop last spoke, and whether it then voted; none of a program whose loop says nothing.
+    pub(crate) heartbeat: Option<(Instant, bool)>,
+}
+
+/// A loop speaks every second; one that has not for so long stands still.
+const SILENT_FOR: Duration = Duration::from_secs(4);
+
+impl PeerStatus {
+    /// Whether it is connected, and not frozen.
+    pub(crate) fn is_reachable(&self) -> bool {
+        self.since.is_some() && self.heartbeat.is_none_or(|(came, _)| came.elapsed() < SILENT_FOR)
+    }
+
+    /// Whether it can be counted on for the next block.
+    pub(crate) fn votes(&self) -> bool {
+        self.is_reachable() && self.heartbeat.is_none_or(|(_, votes)| votes)
+    }
 }
 
 /// What another clock said, and when that came.
@@ -82,6 +98,10 @@ pub(crate) struct Status {
     pub(crate) behind: Option<(Height, Moment)>,
     /// How many records wait.
     pub(crate) waiting: usize,
+    /// Since when records that can be taken wait without a block, by the clock and by one that nobody sets.
+    pub(crate) waiting_since: Option<(Moment, Instant)>,
+    /// Since when too few validators vote.
+    pub(crate) too_few_since: Option<Moment>,
     /// The other nodes.
     pub(crate) peers: BTreeMap<PeerName, PeerStatus>,
     /// Why the node was started without a key, and since when.
@@ -149,16 +169,25 @@ impl StatusCell {
     pub(crate) fn connected(&self, peer: PeerName, now: Moment) {
         self.update(|status| {
             let peer = status.peer(peer);
-            (peer.since, peer.program) = (Some(now), None);
+            (peer.since, peer.program, peer.heartbeat) = (Some(now), None, None);
+        });
+    }
+
+    /// Another node has said what its program has, and perhaps how it is.
+    pub(crate) fn stated(&self, peer: PeerName, statement: Option<Statement>, now: Moment) {
+        self.update(|status| {
+            let (peer, came) = (status.peer(peer), Instant::now());
+            if let Some(heartbeat) = statement.as_ref().and_then(|statement| statement.heartbeat) {
+                peer.heartbeat = Some((came, heartbeat.votes));
+                peer.clock = Some(ClockReading { said: heartbeat.clock.0, at: now, came });
+            }
+            peer.program = statement;
         });
     }
 
     /// The connection to another node has ended.
-    pub(crate) fn disconnected(&self, peer: PeerName, now: Moment) {
-        self.update(|status| {
-            let peer = status.peer(peer);
-            (peer.since, peer.gone) = (None, Some(now));
-        });
+    pub(crate) fn disconnected(&self, peer: PeerName) {
+        self.update(|status| status.peer(peer).since = None);
     }
 
     /// Another node has said something, by which it has decided `height` if that is given.
@@ -181,6 +210,17 @@ mod tests {
 
     use super::*;
 
+    #[tokio::test(start_paused = true)]
+    async fn a_frozen_node_is_missed_within_five_seconds() {
+        let older = PeerStatus { since: Some(Moment::default()), ..PeerStatus::default() };
+        let frozen = PeerStatus { heartbeat: Some((Instant::now(), true)), ..older.clone() };
+        tokio::time::advance(Duration::from_secs(3)).await;
+        assert!(frozen.votes());
+        tokio::time::advance(Duration::from_secs(1)).await;
+        assert!(!frozen.is_reachable() && !frozen.votes());
+        assert!(older.votes(), "a program without heartbeats is judged by its connection");
+    }
+
     #[test]
     fn a_lone_claim_counts_for_nothing() {
         let mut status = Status::default();
@@ -202,7 +242,7 @@ mod tests {
         let peer = plenary_net::Identity::from_secret([1; 32]).unwrap().peer_name();
         let (cell, now) = (StatusCell::default(), Moment::from_ms(1).unwrap());
         cell.update(|status| status.peer(peer).program = Some(Statement::own(Edition::NEWEST)));
-        cell.disconnected(peer, now);
+        cell.disconnected(peer);
         assert!(cell.get().peers[&peer].program.is_some(), "a node that is away for a moment has said it");
         cell.connected(peer, now);
         assert_eq!(cell.get().peers[&peer].program, None);
@@ -218,7 +258,7 @@ mod tests {
                 status.peer(peer).clock = Some(ClockReading { said: moment(*said), at: moment(at), came });
             }
             // A second has passed since they said it.
-            status.skew((moment(now), came + std::time::Duration::from_secs(1)), count)
+            status.skew((moment(now), came + Duration::from_secs(1)), count)
         };
         //    this clock when the others were heard and now, what they said, how many must agree
         assert_eq!(skew(90_000, 91_000, &[30_000, 30_500, 90_000], 2), 59_500);

@@ -1,8 +1,7 @@
 //! A validator's keys for the next epoch: a new one for cosignatures, and what publishes it with the others.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use ed25519_dalek::SigningKey;
 use plenary_core::{
     hash::Digest,
     keys::ValidatorKey,
@@ -15,10 +14,7 @@ use plenary_procedure::{
     values::text::{PublicKey, Text},
 };
 
-use crate::{
-    error::NodeError,
-    home::{Home, HomeError, keyfile},
-};
+use crate::{error::NodeError, home::Home};
 
 /// Makes the next cosigning key in a home, and the body of the record that publishes the validator's keys.
 ///
@@ -29,10 +25,7 @@ pub fn prepare(
     (name, organization): (Name, Name),
 ) -> Result<(PathBuf, ValidatorsPrepare), NodeError> {
     let keys = home.keys()?;
-    let number = next_number(home)?;
-    let path = home.cosigner(number);
-    let cosigner = new_key().map_err(|error| HomeError::Io { path: path.clone(), error: error.into() })?;
-    keyfile::create(&path, &cosigner).map_err(HomeError::from)?;
+    let (number, cosigner) = home.add_cosigner()?;
     let key_name = |text: &str| KeyName::parse(text).ok_or(NodeError::Unsound("the origin names no keys"));
     let seat = SeatKeys {
         key: ValidatorKey::of(&keys.validator),
@@ -53,18 +46,5 @@ pub fn prepare(
         cosigner: Text(seat.cosigner),
         proofs,
     };
-    Ok((path, body))
-}
-
-fn new_key() -> Result<SigningKey, getrandom::Error> {
-    let mut seed = [0; 32];
-    getrandom::fill(&mut seed)?;
-    Ok(SigningKey::from_bytes(&seed))
-}
-
-fn next_number(home: &Home) -> Result<u64, HomeError> {
-    let known = home.cosigners()?;
-    let number = |path: &Path| path.file_name()?.to_str()?.rsplit_once('-')?.1.parse::<u64>().ok();
-    let last = known.iter().filter_map(|(path, _)| number(path)).max();
-    Ok(last.map_or(0, |last| last.saturating_add(1)))
+    Ok((home.cosigner(number), body))
 }
