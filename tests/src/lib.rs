@@ -15,6 +15,7 @@ pub mod hands;
 pub mod keys;
 pub mod ledger;
 pub mod markup;
+pub mod mutation;
 pub mod node;
 pub mod others;
 pub mod peer;

@@ -56,7 +56,7 @@ pub struct Arguments {
 /// What holds for every command.
 #[derive(Args, Clone, Debug, Default)]
 pub struct Options {
-    /// The node to ask [default: http://localhost:8645, or PLENARY_NODE]
+    /// The node to ask [or PLENARY_NODE; default: one of the network last started here, else http://localhost:8645]
     #[arg(long, global = true, value_name = "URL")]
     pub node: Option<String>,
     /// The folder of a node of this machine, or of a network of nodes [or PLENARY_HOME]
@@ -83,7 +83,7 @@ pub struct Options {
     /// Never ask
     #[arg(long, global = true)]
     pub no_input: bool,
-    /// Whether a record is only shown; `rehearsal` says which commands can be asked for that.
+    /// Whether a record is only shown; `dry_run` says which commands can be asked for that.
     #[arg(skip)]
     pub dry_run: bool,
     /// How long to wait until a record is final, in seconds

@@ -8,3 +8,4 @@ pub mod machine;
 pub mod remote;
 pub mod session;
 pub mod settings;
+pub mod started;

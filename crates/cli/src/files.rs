@@ -1,10 +1,16 @@
 //! Files as this program reads and writes them: no further than a limit, and never half.
 
 use std::{
+    ffi::OsString,
     fs::{self, File, OpenOptions},
     io::{self, Read as _, Write as _},
     os::unix::fs::OpenOptionsExt as _,
-    path::Path,
+    path::{Path, PathBuf},
+};
+
+use plenary_node::{
+    home::{self, sync_parent},
+    saved::{self, SavedError},
 };
 
 use crate::problem::Problem;
@@ -12,6 +18,27 @@ use crate::problem::Problem;
 /// Reads a file of `limit` bytes at most.
 pub fn read_file(path: &Path, limit: usize) -> Result<Vec<u8>, Problem> {
     read_within(path, limit).map_err(|error| Problem::file(path, error))
+}
+
+/// Reads a text that a person may have saved.
+pub fn read_text(path: &Path, limit: usize) -> Result<String, Problem> {
+    decode(path, &read_file(path, limit)?)
+}
+
+/// The text in the bytes of the file at `path`.
+pub fn decode(path: &Path, bytes: &[u8]) -> Result<String, Problem> {
+    saved::decode(bytes)
+        .map_err(|error| Problem::usage(format!("{} cannot be read: {error}", path.display()), SavedError::REMEDY))
+}
+
+/// The file that a text names, from `folder` on: the text has its accents composed, and macOS names files otherwise.
+pub fn named(folder: &Path, name: &str) -> PathBuf {
+    Path::new(name).iter().fold(folder.to_path_buf(), |found, part| {
+        let is_it = |other: &OsString| other.to_str().is_some_and(|other| *part == *saved::composed(other));
+        let others = || fs::read_dir(found.join(".")).ok()?.flatten().map(|entry| entry.file_name()).find(is_it);
+        let exact = found.join(part);
+        if exact.exists() { exact } else { others().map_or(exact, |other| found.join(other)) }
+    })
 }
 
 /// Reads a file of `limit` bytes at most, and leaves the error to the caller.
@@ -30,18 +57,27 @@ pub fn read_within(path: &Path, limit: usize) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Puts a file in place as a whole, so that a reader never sees half of it.
+/// Puts a file in place as a whole and on the disk, so that neither a reader nor a power cut leaves half of it.
 pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Problem> {
     let part = path.with_added_extension("part");
-    fs::write(&part, bytes).and_then(|()| fs::rename(&part, path)).map_err(|error| Problem::file(path, error))
+    let written = File::create(&part).and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()));
+    let placed = written.and_then(|()| fs::rename(&part, path)).and_then(|()| sync_parent(path));
+    placed.map_err(|error| Problem::file(path, error))
 }
 
-/// Puts a file in its place in a folder, which is made if it is not there.
+/// Makes a folder and those above it, so that they outlive a power cut.
+pub fn make_folder(path: &Path) -> Result<(), Problem> {
+    home::make_folder(path).map_err(|error| Problem::file(path, error))
+}
+
+/// Puts a file of an export in its place in a folder, which is made if it is not there.
+///
+/// Nobody waits for the disk: an export has thousands of files, and can be made again.
 pub fn write_into(folder: &Path, name: &str, bytes: &[u8]) -> Result<(), Problem> {
     let path = folder.join(name);
-    let parent = path.parent().unwrap_or(folder);
+    let (parent, part) = (path.parent().unwrap_or(folder), path.with_added_extension("part"));
     fs::create_dir_all(parent).map_err(|error| Problem::file(parent, error))?;
-    replace(&path, bytes)
+    fs::write(&part, bytes).and_then(|()| fs::rename(&part, &path)).map_err(|error| Problem::file(path, error))
 }
 
 /// Writes a new file that only its owner can read.

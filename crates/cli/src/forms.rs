@@ -4,4 +4,4 @@ pub mod commands;
 pub mod form;
 pub mod notice;
 pub mod record;
-pub mod timezone;
+pub mod sheet;

@@ -10,10 +10,11 @@
 //! | `forms` | records as people write them, and the commands that are made of them |
 //! | `submission` | a record's way to the ledger: its signers, its files, and its receipt |
 //! | `client` | the connection to a node, with the settings and keys of the person who asks |
+//! | `files`, `timezone` | texts and times as people write them |
 //! | `screen`, `text` | the output |
 //! | `problem`, `exit` | why a command failed, and its exit code |
 
-use std::{io, process::ExitCode};
+use std::{ffi::OsString, io, io::IsTerminal as _, process::ExitCode};
 
 use clap::{FromArgMatches as _, error::ErrorKind};
 use plenary_procedure::record::RecordType;
@@ -36,23 +37,42 @@ pub mod problem;
 pub mod screen;
 pub mod submission;
 pub mod text;
+pub mod timezone;
 
 /// The program: reads what was typed, does it, and ends with its exit code.
 pub fn main() -> ExitCode {
-    let typed: Vec<String> = std::env::args_os().map(|word| word.to_string_lossy().into_owned()).collect();
     // Not locked: a node logs to standard error from other threads.
     let (mut data, mut talk) = (io::stdout(), io::stderr());
-    ExitCode::from(run(&typed, &Machine::current(), &mut data, &mut talk).code())
+    plenary_node::process::forbid_core_dumps();
+    let exit = match std::env::args_os().map(OsString::into_string).collect::<Result<Vec<_>, _>>() {
+        Ok(typed) => run_before(io::stdin().is_terminal(), &typed, &Machine::current(), (&mut data, &mut talk)),
+        Err(_) => {
+            let problem =
+                Problem::usage("what was typed is not UTF-8", "set the terminal to UTF-8, or rename the file");
+            Screen::new(&mut data, &mut talk, Form::default()).fail(&problem);
+            problem.exit()
+        }
+    };
+    ExitCode::from(exit.code())
 }
 
-/// Does what was typed; `typed` begins with the program's name.
+/// Does what was typed, as for a script; `typed` begins with the program's name.
 pub fn run(typed: &[String], machine: &Machine, data: &mut dyn io::Write, talk: &mut dyn io::Write) -> Exit {
+    run_before(false, typed, machine, (data, talk))
+}
+
+fn run_before(
+    has_keyboard: bool,
+    typed: &[String],
+    machine: &Machine,
+    (data, talk): (&mut dyn io::Write, &mut dyn io::Write),
+) -> Exit {
     let (options, task) = match parse(typed) {
         Ok(parsed) => parsed,
         Err(error) => return explain(typed, &error, data, talk),
     };
     let form = Form { is_json: options.json, is_quiet: options.quiet };
-    let mut screen = Screen::new(data, talk, form);
+    let mut screen = Screen::new(data, talk, form).attended(has_keyboard && !options.no_input);
     carry_out(&options, &task, machine, &mut screen).unwrap_or_else(|problem| {
         screen.fail(&problem);
         problem.exit()

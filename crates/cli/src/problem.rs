@@ -3,7 +3,11 @@
 //! Each problem says what happened, why with the thing named, what to do about
 //! it, and by which rule; and each has one exit code.
 
-use std::{collections::BTreeSet, io, path::PathBuf};
+use std::{
+    collections::BTreeSet,
+    io,
+    path::{Path, PathBuf},
+};
 
 use plenary_core::{Digest, Object, RecordError};
 use plenary_node::{
@@ -130,6 +134,14 @@ pub enum Problem {
         id: Digest,
         /// What to ask later.
         later: String,
+    },
+    /// The node went silent while it may have had the record.
+    #[error("it is not known whether the record was recorded")]
+    Unsettled {
+        /// How the node failed.
+        error: ClientError,
+        /// The file with the record as it was sent.
+        record: PathBuf,
     },
     /// The receipt is not there yet.
     #[error("no quorum of validators has signed this part of the log yet")]
@@ -266,7 +278,7 @@ impl Problem {
                 | ClientError::Protocol { .. },
             ) => Exit::Unreachable,
             Self::Orders { error, .. } if error.kind() == io::ErrorKind::PermissionDenied => Exit::Key,
-            Self::Orders { .. } => Exit::Unreachable,
+            Self::Orders { .. } | Self::Unsettled { .. } => Exit::Unreachable,
             Self::Backup(error) => exits::of_backup(error),
             Self::Vault(error) => exits::of_vault(error),
             Self::InTheWay { .. } => Exit::Refused,
@@ -339,14 +351,7 @@ impl Problem {
             ),
             Self::NoHome => Explanation::remedy("set HOME, or XDG_CONFIG_HOME and XDG_DATA_HOME"),
             Self::Node(error) => explanation_of_node(error),
-            Self::Orders { path, error } => {
-                let remedy = if error.kind() == io::ErrorKind::PermissionDenied {
-                    "type it with sudo, or join the group of the node's user"
-                } else {
-                    "start the node, or give its folder with --home"
-                };
-                Explanation::new(format!("{}: {error}", path.display()), remedy)
-            }
+            Self::Orders { path, error } => explanation_of_orders(path, error),
             Self::Record(error) => Explanation::new(error.to_string(), "correct what is named and try again"),
             Self::File { path, error } => {
                 Explanation::new(format!("{}: {error}", path.display()), "check the path and its permissions")
@@ -358,6 +363,13 @@ impl Problem {
             Self::Pending { id, later } => Explanation::new(
                 format!("record {id} may still become final until it expires; it must not be signed again"),
                 later,
+            ),
+            Self::Unsettled { error, record } => Explanation::new(
+                format!("{error}\nsigned anew, it could be recorded twice"),
+                format!(
+                    "plenary record submit {}    (to any node: it is taken once, and gives the receipt)",
+                    text::quoted(record)
+                ),
             ),
             Self::OtherLedger { found, trusted } => Explanation::new(
                 format!("the record would be for {found}\nyou trust {trusted}"),
@@ -374,13 +386,22 @@ impl Problem {
             Self::Testnet(_) | Self::LocalNode(_) | Self::Backup(_) | Self::Vault(_) => {
                 explanation_of_lines(&self.to_string())
             }
-            Self::Declined(_) => Explanation::remedy("give --yes to answer beforehand"),
+            Self::Declined(_) => Explanation::remedy("type it again, and answer y to go on"),
             Self::Told(_) => Explanation::default(),
             Self::Output(error) => Explanation { why: Some(error.to_string()), ..Explanation::default() },
             Self::Defect(what) => Explanation::new(*what, "tell the makers of this program, with what you typed"),
             Self::Key(problem) => problem.explanation(),
         }
     }
+}
+
+fn explanation_of_orders(path: &Path, error: &io::Error) -> Explanation {
+    let remedy = if error.kind() == io::ErrorKind::PermissionDenied {
+        "type it with sudo, or join the group of the node's user"
+    } else {
+        "start the node, or give its folder with --home"
+    };
+    Explanation::new(format!("{}: {error}", path.display()), remedy)
 }
 
 /// Takes an error of the node crate apart: below its headline stand reasons, and remedies that are marked.

@@ -25,6 +25,8 @@ pub struct Screen<'a> {
     data: &'a mut dyn Write,
     talk: &'a mut dyn Write,
     form: Form,
+    /// Whether somebody is there who can be asked.
+    is_attended: bool,
 }
 
 /// How a command writes.
@@ -39,7 +41,13 @@ pub struct Form {
 impl<'a> Screen<'a> {
     /// A screen of two streams.
     pub fn new(data: &'a mut dyn Write, talk: &'a mut dyn Write, form: Form) -> Self {
-        Self { data, talk, form }
+        Self { data, talk, form, is_attended: false }
+    }
+
+    /// The same, with somebody at the keyboard or without.
+    #[must_use]
+    pub const fn attended(self, is_attended: bool) -> Self {
+        Self { is_attended, ..self }
     }
 
     /// Whether data is written as JSON.
@@ -126,6 +134,22 @@ impl<'a> Screen<'a> {
         let mut answer = String::new();
         let read = stdin().read_line(&mut answer);
         if read.is_ok() && matches!(answer.trim(), "y" | "yes") { Ok(()) } else { Err(Problem::Declined(else_said)) }
+    }
+
+    /// Warns of what may not be meant, and asks a person at the keyboard whether to sign it all the same.
+    ///
+    /// A script is told and goes on: what it does was decided when it was written.
+    pub fn ask_back(&mut self, doubts: &[String]) -> Result<(), Problem> {
+        self.warn(doubts);
+        if doubts.is_empty() || !self.is_attended || self.form != Form::default() {
+            return Ok(());
+        }
+        self.confirm("sign it so?", true, "nothing was signed")
+    }
+
+    /// Says what may not be meant.
+    pub fn warn(&mut self, doubts: &[String]) {
+        doubts.iter().for_each(|doubt| self.say(&format!("warn       {doubt}")));
     }
 
     /// Says why a command failed, if that was not told already.

@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use plenary_core::{Digest, RecordFile, Signer};
+use plenary_core::{Digest, Record, RecordFile, Signer};
 use plenary_procedure::record::{Capacity, RecordType};
 use plenary_rpc::{
     answer::{Submission, SubmissionState},
@@ -25,8 +25,9 @@ use crate::{
         partial_record::PartialRecord,
         receipt::{RECEIPT_PAUSE, default_folder, save_receipt, short},
         receipt_folder::ReceiptFolder,
+        review::Review,
     },
-    text::plain,
+    text::{plain, quoted},
 };
 
 pub mod document;
@@ -36,6 +37,7 @@ pub mod identity;
 pub mod partial_record;
 pub mod receipt;
 pub mod receipt_folder;
+pub mod review;
 pub mod signers;
 pub mod transfer;
 
@@ -99,7 +101,11 @@ pub fn send(
     let line = draft.line(session.ledger()?, session.machine.now())?;
     let mut partial = PartialRecord::unsigned(line)?;
     if session.settings.is_dry_run {
-        return show_dry_run(screen, &partial, "nothing was signed (dry run)");
+        return show_dry_run(session, screen, &partial, "nothing was signed (dry run)");
+    }
+    if let Some(sent) = unsettled(session, partial.record(), follow_up)? {
+        screen.say("this was sent before, and has no receipt yet: it is sent again as it was signed then");
+        return submit(session, screen, &sent, follow_up);
     }
     sign(session, screen, key, &mut partial)?;
     if partial.next_signer().is_some() {
@@ -108,11 +114,34 @@ pub fn send(
     submit(session, screen, &partial.complete()?, follow_up)
 }
 
-/// Shows the line that would be signed or sent; `not_done` is said of it.
-pub fn show_dry_run(screen: &mut Screen<'_>, partial: &PartialRecord, not_done: &str) -> Result<Exit, Problem> {
+/// The same record from an earlier attempt whose end is not known: signed anew, it could be recorded twice.
+fn unsettled(session: &Session<'_>, record: &Record, follow_up: &FollowUp) -> Result<Option<RecordFile>, Problem> {
+    let Some(folder) = follow_up.document.as_deref().map(ReceiptFolder::beside) else { return Ok(None) };
+    let Some(sent) = folder.record()?.and_then(|bytes| RecordFile::parse(&bytes).ok()) else { return Ok(None) };
+    let has_receipt = folder.receipt()?.is_some_and(|receipt| receipt.entry.starts_with(sent.bytes()));
+    let Record { at, signed, expires, .. } = *record;
+    if has_receipt || *record != (Record { at, signed, expires, ..sent.record().clone() }) {
+        return Ok(None);
+    }
+    let state = session.remote.ask(async |client| client.submission(sent.id(), Duration::ZERO).await)?.state;
+    Ok(matches!(state, SubmissionState::Pending | SubmissionState::Final).then_some(sent))
+}
+
+/// Shows the line that would be signed or sent, and what the rules would find; `not_done` is said of it.
+pub fn show_dry_run(
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+    partial: &PartialRecord,
+    not_done: &str,
+) -> Result<Exit, Problem> {
     let line = String::from_utf8_lossy(partial.line()).into_owned();
     screen.show(&format!("{}\nrecord {}\n", plain(line.trim_end()), partial.id()))?;
-    screen.json(&json!({ "id": partial.id().to_string(), "line": line }))?;
+    let review = Review::of(partial, None, session);
+    screen.json(
+        &json!({ "id": partial.id().to_string(), "line": line, "preview": review.preview, "doubts": review.doubts }),
+    )?;
+    screen.say(&review.outlook());
+    screen.warn(&[review.notes, review.doubts].concat());
     screen.say(not_done);
     screen.done("the same without --dry-run")
 }
@@ -127,6 +156,10 @@ pub fn sign(
     let Some(Signer { role, who }) = partial.next_signer().cloned() else {
         return Err(all_signed());
     };
+    let review = Review::of(partial, Some(key.public()), session);
+    review.check_key()?;
+    screen.warn(&review.notes);
+    screen.ask_back(&review.doubts)?;
     let armour = key.sign(partial.line(), session.settings.may_ask)?;
     partial.add(armour)?;
     screen.say(&format!("signed     as {role} {who} with {}", key.public().fingerprint()));
@@ -149,18 +182,18 @@ pub fn path(partial: &PartialRecord) -> PathBuf {
 /// Writes a record that others have to sign, too.
 pub fn pass_on(screen: &mut Screen<'_>, partial: &PartialRecord, path: &Path) -> Result<Exit, Problem> {
     files::replace(path, &partial.bytes())?;
-    let shown = path.display();
+    let (shown, typed) = (path.display(), quoted(path));
     match partial.next_signer() {
         Some(Signer { role, who }) => {
             screen.show(&format!("written    {shown}\nmissing    the signature of the {role} {who}\n"))?;
             screen.json(&json!({ "id": partial.id().to_string(), "file": shown.to_string(),
                 "missing": { "as": role.as_str(), "who": who.as_str() } }))?;
-            screen.done(&format!("plenary record sign {shown}    (by the {role}, before {})", partial.record().expires))
+            screen.done(&format!("plenary record sign {typed}    (by the {role}, before {})", partial.record().expires))
         }
         None => {
             screen.show(&format!("written    {shown}\ncomplete   all have signed\n"))?;
             screen.json(&json!({ "id": partial.id().to_string(), "file": shown.to_string() }))?;
-            screen.done(&format!("plenary record submit {shown}"))
+            screen.done(&format!("plenary record submit {typed}"))
         }
     }
 }
@@ -182,6 +215,12 @@ pub fn submit(
                 screen.say(&problem.message());
             }
             return Err(pending);
+        }
+        // Whether it arrived before the line broke, nobody here knows.
+        Err(Problem::Node(
+            error @ (ClientError::Unreachable(_) | ClientError::TimedOut { .. } | ClientError::Protocol { .. }),
+        )) => {
+            return Err(Problem::Unsettled { error, record: folder.path().join("record") });
         }
         submission => submission?,
     };
@@ -221,7 +260,7 @@ fn wait_for(session: &Session<'_>, id: Digest, text: &str, folder: &ReceiptFolde
             }
             (SubmissionState::Pending | SubmissionState::Unknown | SubmissionState::Refused, _) if step.is_zero() => {
                 let later =
-                    format!("plenary receipt get {} fetches its receipt once it is final", folder.path().display());
+                    format!("plenary receipt get {} fetches its receipt once it is final", quoted(folder.path()));
                 return Err(Problem::Pending { id, later });
             }
             (SubmissionState::Pending | SubmissionState::Unknown | SubmissionState::Refused, _) => {

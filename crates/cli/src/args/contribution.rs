@@ -86,6 +86,9 @@ pub struct SubmitArgs {
     /// It states conditions of its own for distribution and use
     #[arg(long)]
     pub conditions: bool,
+    /// It may be distributed and used without conditions; at a keyboard you are asked otherwise
+    #[arg(long, conflicts_with = "conditions")]
+    pub acknowledge_copyright: bool,
     /// What the secretariat states when it enters this for somebody
     #[command(flatten)]
     pub entered: Entered,

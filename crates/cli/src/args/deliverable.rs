@@ -151,9 +151,12 @@ pub struct ObjectArgs {
     /// The reasons, as a document
     #[arg(long, value_name = "FILE")]
     pub reasons: PathBuf,
-    /// The change that would resolve it, as a document; none would if it is left out
+    /// The change that would resolve it, as a document
     #[arg(long, value_name = "FILE")]
     pub change: Option<PathBuf>,
+    /// No change would resolve it; without either you are asked at a keyboard
+    #[arg(long, conflicts_with = "change")]
+    pub no_remedy: bool,
     /// What it is about
     #[arg(long, default_value = "technical", value_parser = ["technical", "procedural", "legal"])]
     pub issue: String,

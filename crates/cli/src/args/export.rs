@@ -26,7 +26,14 @@ pub enum ExportVerb {
     /// Write all records with what the rules found, as JSON, one on each line
     Records(ExportSource),
     /// Write whose key was in force when, for ssh-keygen -Y verify (allowed_signers)
-    Signers(ExportSource),
+    Signers {
+        /// Write times as OpenSSH 8.7 to 9.0 take them, without a zone; verify with TZ=UTC then
+        #[arg(long)]
+        old_openssh: bool,
+        /// Where the records come from.
+        #[command(flatten)]
+        source: ExportSource,
+    },
     /// Write the keys with which validators cosign checkpoints, for openssl (PEM)
     Keys {
         /// Where to write them

@@ -79,12 +79,15 @@ pub enum ParticipantsVerb {
     Report,
     /// Count a list that the secretariat keeps, and write the form that puts its root on record
     Count {
-        /// The list, as CSV with the columns mode and, as far as known, pid, name, affiliation, category, country,
-        /// organization
+        /// The list, as CSV or XLSX with the columns mode and, as far as known, pid, name, affiliation, category,
+        /// country, organization
         file: PathBuf,
         /// The meeting whose attendance it is [default: it is reported to the parent group]
         #[arg(long, value_name = "MEETING")]
         meeting: Option<String>,
+        /// The vault in which the names of a list without pids are looked up [default: your own, if you have one]
+        #[arg(long, value_name = "FOLDER")]
+        vault: Option<PathBuf>,
         /// Where to write the form, the list with its salts, and for each participant what proves the entry
         #[arg(long, value_name = "FOLDER")]
         out: PathBuf,

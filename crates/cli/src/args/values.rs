@@ -1,5 +1,6 @@
 //! Values as they are typed, read as what they mean or refused with the form that they should have.
 
+use plenary_node::saved;
 use plenary_procedure::{
     record::{Capacity, RecordType},
     values::Spelled,
@@ -10,7 +11,8 @@ use crate::problem::Problem;
 
 /// Reads a value that has one spelling; `what` names it in the error.
 pub fn parse<T: Spelled>(what: &str, text: &str) -> Result<T, Problem> {
-    T::read(text).ok_or_else(|| Problem::usage(format!("{what} is {text:?}"), format!("give {}", T::FORM)))
+    T::read(&saved::composed(text))
+        .ok_or_else(|| Problem::usage(format!("{what} is {text:?}"), format!("give {}", T::FORM)))
 }
 
 /// Reads a role; `what` names it in the error.

@@ -9,8 +9,9 @@ use std::{
 };
 
 use plenary_core::{Digest, Genesis, Name};
+use plenary_node::saved;
 
-use crate::{args::values::parse, client::machine::Machine, files::read_file, problem::Problem};
+use crate::{args::values::parse, client::machine::Machine, files::read_text, problem::Problem};
 
 /// The largest anchor file, in bytes: a genesis line.
 const BYTES_MAX: usize = 65_536;
@@ -22,7 +23,7 @@ const BYTES_MAX: usize = 65_536;
 pub fn choose(typed: Option<&str>, machine: &Machine, found: Digest) -> Result<Option<Digest>, Problem> {
     match typed {
         Some("none") => Ok(None),
-        Some(text) => match Digest::parse(text) {
+        Some(text) => match spelled(text)? {
             Some(anchor) => Ok(Some(anchor)),
             None => read(&machine.path(text)?).map(Some),
         },
@@ -30,6 +31,21 @@ pub fn choose(typed: Option<&str>, machine: &Machine, found: Digest) -> Result<O
             let trusted = trusted(machine)?;
             Ok(trusted.iter().copied().find(|anchor| *anchor == found).or_else(|| trusted.first().copied()))
         }
+    }
+}
+
+/// An anchor as it is copied out of a circular: with `sha256:` or without, in either case, in groups. None if the text
+/// is something else, such as a path.
+pub fn spelled(text: &str) -> Result<Option<Digest>, Problem> {
+    let joined = text.split_whitespace().collect::<String>().to_ascii_lowercase();
+    let digits = joined.trim_start_matches("sha256:");
+    let is_meant = digits != joined || (32 < digits.len() && digits.bytes().all(|digit| digit.is_ascii_hexdigit()));
+    match Digest::parse(&format!("sha256:{digits}")) {
+        None if is_meant => Err(Problem::usage(
+            format!("the anchor is not 64 hexadecimal digits; it has {} characters", digits.chars().count()),
+            "copy all of it from where it was published",
+        )),
+        anchor => Ok(anchor),
     }
 }
 
@@ -51,6 +67,7 @@ pub fn paths(machine: &Machine) -> Vec<PathBuf> {
     let entries = machine.config().ok().and_then(|config| fs::read_dir(config.join("anchors")).ok());
     let mut paths: Vec<_> = entries.into_iter().flatten().filter_map(Result::ok).map(|entry| entry.path()).collect();
     paths.retain(|path| path.is_file() && path.extension().is_none_or(|it| it != "part"));
+    paths.retain(|path| !path.file_name().and_then(|name| name.to_str()).is_some_and(saved::is_clutter));
     paths.sort();
     paths
 }
@@ -63,10 +80,9 @@ pub fn path(name: &str, machine: &Machine) -> Result<PathBuf, Problem> {
 
 /// Reads an anchor file: a hash, or the genesis line itself.
 pub fn read(path: &Path) -> Result<Digest, Problem> {
-    let bytes = read_file(path, BYTES_MAX)?;
-    let hash = str::from_utf8(&bytes).ok().and_then(|text| Digest::parse(text.trim()));
-    let genesis = || Genesis::from_line(&bytes).ok().map(|_| Genesis::ledger(&bytes));
-    hash.or_else(genesis).ok_or_else(|| {
+    let text = read_text(path, BYTES_MAX)?;
+    let genesis = || Genesis::from_line(text.as_bytes()).ok().map(|_| Genesis::ledger(text.as_bytes()));
+    spelled(&text)?.or_else(genesis).ok_or_else(|| {
         Problem::usage(
             format!("{} is no trust anchor", path.display()),
             "give sha256:… of the ledger, or its genesis line as a file",

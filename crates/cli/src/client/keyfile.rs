@@ -4,20 +4,24 @@
 //! in hardware signs through `ssh-keygen -Y sign`, which asks for what it needs.
 
 use std::{
-    fs::{self, OpenOptions},
+    env,
+    fs::{self, File},
     io::{self, Write as _},
-    os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _},
+    os::unix::fs::PermissionsExt as _,
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{MemberKey, record::NAMESPACE, signature};
-use ssh_key::{
-    LineEnding, PrivateKey, PublicKey,
-    private::{Ed25519Keypair, Ed25519PrivateKey, KeypairData},
-    public::Ed25519PublicKey,
+use plenary_node::{
+    home::{
+        keyfile::{self, KeyFileError},
+        openssh::{self, Hold},
+    },
+    saved,
 };
+use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 use crate::{
@@ -36,17 +40,6 @@ pub struct KeyFile {
     hold: Hold,
 }
 
-/// How the private half is reached.
-#[derive(Debug)]
-enum Hold {
-    /// It is in memory.
-    Memory(Box<SigningKey>),
-    /// It needs a passphrase.
-    Protected,
-    /// It is in an agent or in hardware.
-    Elsewhere,
-}
-
 impl KeyFile {
     /// Opens a private key, or a `.pub` file whose private half an agent holds.
     pub fn open(path: &Path) -> Result<Self, Problem> {
@@ -57,17 +50,7 @@ impl KeyFile {
         }
         check_mode(path)?;
         let text = Zeroizing::new(read_text(path)?);
-        let key = PrivateKey::from_openssh(text.as_str()).map_err(|_| form())?;
-        let line = PublicKey::from(key.public_key().key_data().clone()).to_openssh().map_err(|_| form())?;
-        let public = MemberKey::parse(&line).map_err(|_| form())?;
-        let hold = if let Some(pair) = key.key_data().ed25519() {
-            Hold::Memory(Box::new(SigningKey::from_bytes(pair.private.as_ref())))
-        } else if key.is_encrypted() {
-            Hold::Protected
-        } else {
-            // A key in hardware: its file only says which.
-            Hold::Elsewhere
-        };
+        let (public, hold) = openssh::read_private(&text).ok_or_else(form)?;
         Ok(Self { path: path.to_path_buf(), public, hold })
     }
 
@@ -75,15 +58,11 @@ impl KeyFile {
     pub fn create(path: &Path) -> Result<Self, Problem> {
         let mut seed = Zeroizing::new([0; 32]);
         getrandom::fill(seed.as_mut_slice()).map_err(|_| KeyProblem::NoRandom)?;
-        let form = |_| KeyProblem::Form { path: path.to_path_buf() };
-        let public = Ed25519PublicKey(SigningKey::from_bytes(&seed).verifying_key().to_bytes());
-        let pair = Ed25519Keypair { public, private: Ed25519PrivateKey::from_bytes(&seed) };
-        let key = PrivateKey::new(KeypairData::Ed25519(pair), "").map_err(form)?;
-        let text = key.to_openssh(LineEnding::LF).map_err(form)?;
         create_folder(path)?;
-        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path);
-        let written = file.and_then(|mut file| file.write_all(text.as_bytes()).and_then(|()| file.sync_all()));
-        written.map_err(|error| exists_or(path, error))?;
+        match keyfile::create(path, &SigningKey::from_bytes(&seed)) {
+            Err(KeyFileError::Io { error, .. }) => return Err(exists_or(path, error)),
+            written => written?,
+        }
         let opened = Self::open(path)?;
         write_public(path, &opened.public)?;
         Ok(opened)
@@ -144,14 +123,30 @@ impl KeyFile {
         }
     }
 
+    /// A copy that `ssh-keygen` reads, where an editor or a mail has changed the file's lines; it is protected as that is.
+    fn tidy_copy(&self) -> io::Result<Option<NamedTempFile>> {
+        let bytes = read_within(&self.path, BYTES_MAX)?;
+        let text = saved::decode(&bytes).unwrap_or_default();
+        let tidy = openssh::tidied(&text).unwrap_or_else(|| format!("{}\n", self.public));
+        if bytes.starts_with(tidy.as_bytes()) || bytes.starts_with(self.public.to_string().as_bytes()) {
+            return Ok(None);
+        }
+        let mut copy = NamedTempFile::new()?;
+        copy.write_all(tidy.as_bytes())?;
+        Ok(Some(copy))
+    }
+
     fn sign_by_ssh_keygen(&self, namespace: &str, text: &[u8]) -> Result<String, Problem> {
         let failed = |said: String| KeyProblem::SshKeygen { task: "sign", said };
-        let child = Command::new("ssh-keygen")
-            .args(["-q", "-Y", "sign", "-n", namespace, "-f"])
-            .arg(&self.path)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .spawn();
+        let tidy = self.tidy_copy().map_err(|error| failed(error.to_string()))?;
+        let mut command = Command::new("ssh-keygen");
+        command.args(["-q", "-Y", "sign", "-n", namespace, "-f"]);
+        command.arg(tidy.as_ref().map_or(self.path.as_path(), NamedTempFile::path));
+        // With the text on its input and DISPLAY set it would ask in a window, for which there may be no program.
+        if env::var_os("SSH_ASKPASS_REQUIRE").is_none() && File::open("/dev/tty").is_ok() {
+            command.env("SSH_ASKPASS_REQUIRE", "never");
+        }
+        let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
         let mut child = child.map_err(|error| failed(error.to_string()))?;
         if let Some(mut stdin) = child.stdin.take() {
             stdin.write_all(text).map_err(|error| failed(error.to_string()))?;
@@ -183,14 +178,12 @@ fn read_text(path: &Path) -> Result<String, Problem> {
         Err(error) if error.kind() == io::ErrorKind::FileTooLarge => return Err(form().into()),
         read => read.map_err(|error| missing_or(path, error))?,
     };
-    String::from_utf8(bytes).map_err(|_| form().into())
+    saved::decode(&Zeroizing::new(bytes)).map_err(|_| form().into())
 }
 
 /// Reads a public key; its comment stays in the file.
 pub fn read_public(path: &Path) -> Result<MemberKey, Problem> {
-    let text = read_text(path)?;
-    let words: Vec<&str> = text.split_whitespace().take(2).collect();
-    MemberKey::parse(&words.join(" ")).map_err(|_| KeyProblem::Form { path: path.to_path_buf() }.into())
+    openssh::read_public(&read_text(path)?).ok_or_else(|| KeyProblem::Form { path: path.to_path_buf() }.into())
 }
 
 fn write_public(path: &Path, key: &MemberKey) -> Result<(), Problem> {
@@ -223,7 +216,9 @@ fn exists_or(path: &Path, error: io::Error) -> Problem {
 
 #[cfg(test)]
 mod tests {
+    use base64::{Engine as _, prelude::BASE64_STANDARD};
     use plenary_core::Signature;
+    use plenary_tests::mutation::mutations;
 
     use super::*;
     use crate::exit::Exit;
@@ -293,6 +288,34 @@ mod tests {
         assert!(problem.message().contains("ssh-add"), "{}", problem.message());
         let public = KeyFile::open(&folder.path().join("key.pub")).unwrap();
         assert_eq!(public.public(), key.public());
+    }
+
+    #[test]
+    fn a_key_signs_whatever_wrote_its_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("key");
+        let made = KeyFile::create(&path).unwrap();
+        let text = fs::read_to_string(&path).unwrap();
+        let lines: Vec<&str> = text.lines().collect();
+        let mut bytes = BASE64_STANDARD.decode(lines[1..lines.len() - 1].concat()).unwrap();
+        // PuTTYgen pads the private part, whose length ends at this byte, to 16 bytes and not to 8.
+        bytes[97] += 8;
+        bytes.extend(6..14);
+        let armoured =
+            |bytes: &[u8]| format!("{}\n{}\n{}", lines[0], BASE64_STANDARD.encode(bytes), lines[lines.len() - 1]);
+        for saved in [armoured(&bytes), format!("\n{text}\n"), format!("\u{feff}{}", text.replace('\n', "\r\n"))] {
+            fs::write(&path, &saved).unwrap();
+            let (key, expected) = (KeyFile::open(&path).unwrap(), made.sign(b"x", false).unwrap());
+            assert_eq!(key.sign(b"x", false).unwrap(), expected);
+            assert_eq!(key.sign_by_ssh_keygen(NAMESPACE, b"x").unwrap(), expected);
+        }
+        let exported = Command::new("ssh-keygen").args(["-e", "-f"]).arg(path.with_extension("pub")).output().unwrap();
+        assert_eq!(openssh::read_public(str::from_utf8(&exported.stdout).unwrap()).as_ref(), Some(made.public()));
+        for damaged in mutations(&bytes, 1_000) {
+            if let Some((_, Hold::Memory(secret))) = openssh::read_private(&armoured(&damaged)) {
+                assert_eq!(MemberKey::of(&secret), *made.public(), "a damaged file gave another key");
+            }
+        }
     }
 
     #[test]

@@ -50,6 +50,11 @@ impl Machine {
         self.folder("XDG_DATA_HOME", ".local/share")
     }
 
+    /// The folder of the demonstration, and of the note which network was started last.
+    pub fn state(&self) -> Result<PathBuf, Problem> {
+        self.folder("XDG_STATE_HOME", ".local/state")
+    }
+
     fn folder(&self, variable: &str, under_home: &str) -> Result<PathBuf, Problem> {
         let base = match self.variable(variable) {
             Some(folder) => PathBuf::from(folder),

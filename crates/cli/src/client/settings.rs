@@ -5,7 +5,7 @@
 //! The home of a node of this machine stands for the address of that node.
 
 use std::{
-    fs, io,
+    io,
     net::{IpAddr, Ipv4Addr, SocketAddr},
     path::{Path, PathBuf},
 };
@@ -20,7 +20,7 @@ use crate::{
         Options,
         values::{parse, parse_role},
     },
-    client::machine::Machine,
+    client::{machine::Machine, started},
     problem::Problem,
 };
 
@@ -81,9 +81,14 @@ impl Settings {
             (None, Some(node)) => named(typed.home.as_deref())?.or_else(|| Some(node.to_owned())),
             (None, None) => named(typed.home.as_deref().or_else(|| machine.variable("PLENARY_HOME")))?,
         };
+        // Once all of a trial network has stopped, the usual address is that of the machine's own node again.
+        let started = || {
+            let node = started::node_of(&started::network(machine)?)?;
+            started::process(&node).and_then(|_| Some(reached(config::Config::read(&node).ok()?.web.listen)))
+        };
         Ok(Self {
             home: home(typed.home.as_deref(), machine)?,
-            node: node.or(file.node).unwrap_or_else(|| NODE.to_owned()),
+            node: node.or(file.node).or_else(started).unwrap_or_else(|| NODE.to_owned()),
             key: key.map(|path| machine.path(&path)).transpose()?,
             group: group.map(|name| parse("the group", &name)).transpose()?,
             role: role.map(|word| parse_role("--as", &word)).transpose()?,
@@ -97,13 +102,14 @@ impl Settings {
 
 /// The home of the node of this machine: the one that was typed or set, or the package's.
 pub fn home(typed: Option<&str>, machine: &Machine) -> Result<PathBuf, Problem> {
-    machine.path(typed.or_else(|| machine.variable("PLENARY_HOME")).unwrap_or(HOME))
+    let home = machine.path(typed.or_else(|| machine.variable("PLENARY_HOME")).unwrap_or(HOME))?;
+    Ok(started::node_of(&home).unwrap_or(home))
 }
 
-/// The address at which the node in `home` answers members.
+/// The address at which the node in `home`, or a node of the network there, answers members.
 fn answers(home: &Path, machine: &Machine) -> Result<String, Problem> {
     let outside = Outside { variables: machine.variables.clone(), ..Outside::default() };
-    let settings = config::Settings::gather(home, &outside)?;
+    let settings = config::Settings::gather(started::node_of(home).as_deref().unwrap_or(home), &outside)?;
     Ok(reached(settings.config.web.listen))
 }
 
@@ -122,7 +128,7 @@ fn read(machine: &Machine) -> Result<File, Problem> {
         Err(Problem::NoHome) => return Ok(File::default()),
         Err(problem) => return Err(problem),
     };
-    match fs::read_to_string(&path) {
+    match config::read_text(&path) {
         Ok(text) => toml::from_str(&text).map_err(|error| Problem::Settings { path, why: error.to_string() }),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(File::default()),
         Err(error) => Err(Problem::Settings { path, why: error.to_string() }),
@@ -131,7 +137,7 @@ fn read(machine: &Machine) -> Result<File, Problem> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
+    use std::{collections::BTreeMap, fs};
 
     use plenary_core::Moment;
 

@@ -18,7 +18,7 @@ use tokio::{
 
 use crate::{
     args::{DemandArgs, Options, TestnetArgs, TestnetVerb},
-    client::{machine::Machine, settings},
+    client::{machine::Machine, settings, started},
     commands::{
         nodes::demand,
         testnet::network::{Founding, Process, Testnet, VALIDATORS},
@@ -27,6 +27,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     text,
+    text::quoted,
 };
 
 pub mod bench;
@@ -51,7 +52,10 @@ const LOG_LINES: usize = 100;
 
 /// Carries out a verb.
 pub fn run(args: &TestnetArgs, options: &Options, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let open = || -> Result<Testnet, Problem> { Testnet::open(&home_of(options, machine)?) };
+    let open = || -> Result<Testnet, Problem> {
+        let last = started::network(machine).filter(|_| options.home.is_none());
+        Testnet::open(&last.map_or_else(|| home_of(options, machine), Ok)?)
+    };
     match &args.verb {
         TestnetVerb::Up { validators, demand } => {
             up(&home_of(options, machine)?, (*validators, demand), machine, screen)
@@ -70,7 +74,8 @@ pub fn run(args: &TestnetArgs, options: &Options, machine: &Machine, screen: &mu
         }
         TestnetVerb::Weigh { entries } => bench::proofs::run(entries, screen),
         TestnetVerb::Reset { yes } => {
-            let network = open()?;
+            // What is deleted is named, or the usual folder: never whichever was started last.
+            let network = Testnet::open(&home_of(options, machine)?)?;
             if !yes {
                 let question = format!("delete {} and everything recorded in it?", network.home().display());
                 screen.confirm(&question, !options.no_input, "nothing was deleted")?;
@@ -82,10 +87,13 @@ pub fn run(args: &TestnetArgs, options: &Options, machine: &Machine, screen: &mu
 
 /// The folder that was named, or the one of the demonstration.
 pub fn home_of(options: &Options, machine: &Machine) -> Result<PathBuf, Problem> {
-    match (&options.home, machine.variable("XDG_STATE_HOME")) {
-        (Some(home), _) => machine.path(home),
-        (None, Some(folder)) => Ok(Path::new(folder).join("plenary/demo")),
-        (None, None) => Ok(machine.home()?.join(".local/state/plenary/demo")),
+    options.home.as_ref().map_or_else(|| Ok(machine.state()?.join("demo")), |home| machine.path(home))
+}
+
+/// Lets commands in other terminals mean this network.
+pub fn note_start(network: &Testnet, machine: &Machine, screen: &mut Screen<'_>) {
+    if started::note(network.home(), machine).is_err() {
+        screen.say(&format!("other commands find this network only with --home {}", quoted(network.home())));
     }
 }
 
@@ -165,6 +173,7 @@ pub fn at(url: &str) -> String {
 
 fn up(home: &Path, founding: (u8, &DemandArgs), machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let network = if home.join("genesis").exists() { Testnet::open(home)? } else { found(home, founding, machine)? };
+    note_start(&network, machine, screen);
     // The nodes go on when this process ends.
     runtime()?.block_on(start_all(&network, screen))?;
     list(&network, screen)
@@ -214,7 +223,7 @@ fn reset(network: Testnet, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     network.reset()?;
     screen.say(&format!("deleted {} and everything recorded in it", home.display()));
     screen.json(&json!({ "deleted": home.display().to_string() }))?;
-    screen.done(&format!("plenary testnet up --home {}", home.display()))
+    screen.done(&format!("plenary testnet up --home {}", quoted(&home)))
 }
 
 fn list(network: &Testnet, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
@@ -256,6 +265,6 @@ fn next(network: &Testnet, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let running = network.names().iter().find(|name| network.process(name) != Process::Stopped);
     match running {
         Some(name) => screen.done(&format!("plenary status{}", at(&network.url(name)?))),
-        None => screen.done(&format!("plenary testnet up --home {}", network.home().display())),
+        None => screen.done(&format!("plenary testnet up --home {}", quoted(network.home()))),
     }
 }

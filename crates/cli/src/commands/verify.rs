@@ -4,19 +4,23 @@
 
 use std::path::Path;
 
-use plenary_core::{Digest, Genesis};
+use plenary_core::{Digest, Genesis, Object};
 use plenary_verifier::{page, receipt::FileIdentity};
 use serde_json::json;
 
 use crate::{
     args::{VerifyArgs, VerifyDossier, VerifyWhat},
     client::{anchors, session::Session},
-    commands::verify::ledger::ReplayRequest,
+    commands::verify::{ledger::ReplayRequest, mishap::Mishap},
     exit::Exit,
     files::{read_file, replace},
     problem::Problem,
     screen::Screen,
-    submission::{document, receipt_folder::ReceiptFolder},
+    submission::{
+        document,
+        receipt_folder::{ReceiptFiles, ReceiptFolder},
+    },
+    text::quoted,
 };
 
 pub mod dossier;
@@ -25,6 +29,7 @@ pub mod fork;
 pub mod home;
 pub mod known_heads;
 pub mod ledger;
+pub mod mishap;
 pub mod node;
 pub mod unverified;
 pub mod verdict;
@@ -49,9 +54,15 @@ pub fn run(args: &VerifyArgs, session: &Session<'_>, screen: &mut Screen<'_>) ->
             let args = VerifyDossier { dossier: file.clone(), files: Vec::new(), since: None };
             dossier::verify(&args, anchor, session, screen)
         }
+        (None, Some(file)) if args.receipt.is_none() && (file.is_dir() || mishap::is_receipt_archive(file)) => {
+            check(&ReceiptFolder::at(file.clone()), None, anchor, (session, screen))
+        }
         (None, Some(file)) => {
             let document = read_file(file, document::BYTES_MAX)?;
-            let folder = args.receipt.clone().map_or_else(|| ReceiptFolder::beside(file), ReceiptFolder::at);
+            let downloaded = file.with_added_extension("receipt.tar");
+            let downloaded = Some(downloaded).filter(|it| it.exists() && !ReceiptFolder::beside(file).path().exists());
+            let folder =
+                args.receipt.clone().or(downloaded).map_or_else(|| ReceiptFolder::beside(file), ReceiptFolder::at);
             check(&folder, Some((file.as_path(), FileIdentity::of(&document))), anchor, (session, screen))
         }
         (None, None) => {
@@ -68,7 +79,7 @@ fn write_page(path: &Path, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     screen.json(&json!({ "page": path, "digest": digest.to_string() }))?;
     screen.show(&format!("written    {path}, {digest}"))?;
     screen.say("open it in a browser; whoever writes it with this version gets the same hash");
-    screen.done(&format!("sha256sum {path}"))
+    screen.done(&format!("sha256sum {}", quoted(&path)))
 }
 
 fn check(
@@ -77,30 +88,53 @@ fn check(
     anchor: Option<&str>,
     (session, screen): (&Session<'_>, &mut Screen<'_>),
 ) -> Result<Exit, Problem> {
-    let Some(held) = folder.receipt()? else {
-        return missing(folder, document.map(|(file, _)| file), screen);
+    let file = document.map(|(file, _)| file);
+    let held = match read(folder) {
+        Err(Problem::FileMissing { path }) => return missing(folder, &path, file, screen),
+        held => held?,
     };
-    let anchor = anchors::choose(anchor, session.machine, Genesis::ledger(&held.genesis))?;
+    let own = mishap::own_anchor(anchor, folder.path(), session.machine);
+    let anchor = anchors::choose(anchor, session.machine, Genesis::ledger(&held.genesis))?.filter(|_| own.is_none());
     let report = held.check(document.map(|(_, identity)| identity), anchor);
+    let exit = Exit::of_verdict(&report.verdict);
+    if let Some(mishap) = own.or_else(|| mishap::line_ends(&held)).filter(|_| exit != Exit::Done) {
+        return mishap.tell(exit, report.to_json(), screen);
+    }
     screen.json(&report.to_json())?;
     screen.show(&report.to_string())?;
-    let exit = Exit::of_verdict(&report.verdict);
-    if exit == Exit::Done {
-        screen.next(&format!("plenary receipt show {}", folder.path().display()));
+    if exit == Exit::Done && folder.path().is_dir() {
+        screen.next(&format!("plenary receipt show {}", quoted(folder.path())));
     }
     Ok(exit)
 }
 
-/// Shows that a receipt is missing, which is a verdict and not an error.
-fn missing(folder: &ReceiptFolder, file: Option<&Path>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let path = folder.path().display().to_string();
-    let what = file.map_or_else(|| path.clone(), |file| file.display().to_string());
-    let next = format!("plenary receipt get {what}");
-    let reason = format!("there is no whole receipt in {path}");
-    screen.show(&format!("CANNOT TELL   {reason}\n"))?;
-    screen.json(&json!({
-        "exit_code": Exit::CannotTell.code(), "next": next, "reason": reason, "steps": [], "verdict": "CANNOT TELL",
-    }))?;
-    screen.next(&next);
-    Ok(Exit::CannotTell)
+/// The files of a receipt, out of its folder or its archive.
+fn read(receipt: &ReceiptFolder) -> Result<ReceiptFiles, Problem> {
+    let path = receipt.path();
+    if !path.is_file() {
+        return receipt.whole();
+    }
+    let scratch = tempfile::tempdir().map_err(|error| Problem::file(std::env::temp_dir(), error))?;
+    let unpacked = ReceiptFolder::unpack(&read_file(path, document::BYTES_MAX)?, scratch.path())?;
+    let what = format!("{} is neither the folder of a receipt nor its archive as a node gives it", path.display());
+    unpacked
+        .ok_or_else(|| Problem::usage(what, "if it is packed, unpack it; give the folder that holds the file proof"))?
+        .whole()
+}
+
+/// Shows that a receipt lacks a `part`, which is a verdict and not an error.
+fn missing(folder: &ReceiptFolder, part: &Path, file: Option<&Path>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
+    let mut reason = format!("there is no whole receipt in {}", folder.path().display());
+    if folder.path().exists() {
+        reason.push_str(&format!(": {} is missing", part.file_name().unwrap_or_default().display()));
+    }
+    let next = format!("plenary receipt get {}", quoted(file.unwrap_or_else(|| folder.path())));
+    let mishap = match file.filter(|_| !folder.path().exists()).and_then(mishap::packed) {
+        Some(packed) => Mishap {
+            reason: format!("{reason}, and {}", packed.reason),
+            next: format!("{next}    (or {})", packed.next),
+        },
+        None => Mishap { reason, next },
+    };
+    mishap.tell(Exit::CannotTell, Object::from_iter([("steps".to_owned(), json!([]))]), screen)
 }

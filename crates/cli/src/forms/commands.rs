@@ -43,10 +43,12 @@ const NOUNS: &[(&str, &str)] = &[
     ("role", "Appoint people to roles"),
     ("rules", "Put an edition of the rules in force"),
     ("ruleset", "Bind a group to its terms of reference"),
+    ("title", "Correct typing errors in titles and names"),
     ("tor", "Amend the terms of reference"),
     ("validators", "Change who validates, and show who does"),
     ("wg", "Create, amend, close and show working groups"),
     ("workitem", "Propose, adopt and change work items"),
+    ("zone", "Renew a group's table of offsets"),
 ];
 
 /// The noun and the verb for types whose name is a verb alone.

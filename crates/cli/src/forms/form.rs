@@ -32,9 +32,10 @@ use toml::{Table, Value as Typed};
 use crate::{
     args::values::parse,
     client::keyfile,
-    files::read_file,
-    forms::{notice, timezone},
+    files::{named, read_text},
+    forms::notice,
     problem::Problem,
+    timezone,
 };
 
 /// The largest form, in bytes.
@@ -45,19 +46,31 @@ pub type Hashing<'a> = &'a mut dyn FnMut(&Path) -> Result<Document, Problem>;
 
 /// Reads a form that was filled in, and checks the body as the ledger will.
 pub fn read(record_type: RecordType, path: &Path, hash: Hashing<'_>) -> Result<Object, Problem> {
-    let bytes = read_file(path, BYTES_MAX)?;
+    let text = read_text(path, BYTES_MAX)?;
     let wrong = |why: String| {
         Problem::usage(
             format!("{} cannot be read: {}", path.display(), why.trim_end()),
             format!("plenary record make {record_type} --example prints the form"),
         )
     };
-    let text = String::from_utf8(bytes).map_err(|_| wrong("it is not UTF-8 text".to_owned()))?;
     let table: Table = text.parse().map_err(|error: toml::de::Error| wrong(error.to_string()))?;
     let folder = path.with_file_name("");
-    let body = Reader { folder: &folder, hash }.fields(table, "")?;
+    let mut body = Reader { folder: &folder, hash }.fields(table, "")?;
+    if record_type.check(&body).is_err() {
+        body.values_mut().for_each(dash_dates);
+    }
     check(record_type, &body)?;
     Ok(body)
+}
+
+/// Writes each text that is a date, and nothing more, as records write dates.
+fn dash_dates(value: &mut Value) {
+    match value {
+        Value::String(text) if Date::parse(&timezone::dashed(text)).is_some() => *text = timezone::dashed(text),
+        Value::Array(items) => items.iter_mut().for_each(dash_dates),
+        Value::Object(fields) => fields.values_mut().for_each(dash_dates),
+        Value::String(_) | Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
 }
 
 /// Refuses a body as the ledger would, and says which field it is.
@@ -110,7 +123,11 @@ impl Reader<'_> {
 
     fn value(&mut self, value: Typed, at: &str) -> Result<Value, Problem> {
         match value {
-            Typed::String(text) => Ok(text.into()),
+            // A time with its offset means the same between quotation marks; digits alone may be anything.
+            Typed::String(text) => {
+                let moment = timezone::moment(&text).ok().filter(|_| text.contains(':'));
+                Ok(moment.map_or(text, |moment| moment.to_string()).into())
+            }
             Typed::Boolean(flag) => Ok(flag.into()),
             Typed::Integer(number) => {
                 let number = u64::try_from(number).map_err(|_| wrong(at, "is a negative number"))?;
@@ -145,7 +162,7 @@ impl Reader<'_> {
                 let file = File { file: text("digest_of")?, media_type: None, name: None };
                 written(&self.document(&file, at)?.digest)
             }
-            ["key_of"] => written(&Text(keyfile::read_public(&self.folder.join(text("key_of")?))?)),
+            ["key_of"] => written(&Text(keyfile::read_public(&named(self.folder, &text("key_of")?))?)),
             ["by", "zone"] => written(&notice::resolved(&format!("by {}", text("by")?), &text("zone")?)?),
             ["before", "zone"] => written(&notice::resolved(&format!("before {}", text("before")?), &text("zone")?)?),
             ["starts", "zone"] => start(&text("starts")?, &text("zone")?),
@@ -156,7 +173,7 @@ impl Reader<'_> {
     }
 
     fn document(&mut self, file: &File, at: &str) -> Result<Document, Problem> {
-        let mut found = (self.hash)(&self.folder.join(&file.file))?;
+        let mut found = (self.hash)(&named(self.folder, &file.file))?;
         if let Some(media_type) = &file.media_type {
             found.media_type = Text(parse(&format!("the media type of {at}"), media_type)?);
         }
@@ -300,7 +317,7 @@ mod tests {
 
     fn one(text: &str) -> Result<Value, Problem> {
         let folder = tempfile::tempdir().unwrap();
-        for name in ["a.pdf", "b"] {
+        for name in ["a.pdf", "b", "e\u{301}"] {
             fs::write(folder.path().join(name), name).unwrap();
         }
         fs::write(folder.path().join("k.pub"), key()).unwrap();
@@ -336,6 +353,8 @@ mod tests {
         check("{ starts = \"2017-10-17 09:30\", zone = \"Europe/Zurich\" }", starts);
         check("{ local = \"2017-10-17 09:30\", zone = \"Europe/Zurich\" }", json!("2017-10-17T07:30:00Z"));
         check("2017-10-17T09:30:00+02:00", json!("2017-10-17T07:30:00Z"));
+        check("'2017-10-17 09:30+02:00'", json!("2017-10-17T07:30:00Z"));
+        check("{ digest_of = 'é' }", json!(digest("e\u{301}")));
         check("2017-10-17", json!("2017-10-17"));
         let zone = one("{ zone = \"UTC\", from = \"2019-01-01\", to = \"2019-12-31\" }").unwrap();
         assert_eq!((zone["name"].as_str(), zone["offsets"].as_array().unwrap().len()), (Some("UTC"), 1));

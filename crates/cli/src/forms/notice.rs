@@ -1,6 +1,6 @@
 //! A meeting's notice as a person writes it: dates and a zone, in TOML.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use plenary_core::{Date, Moment};
 use plenary_procedure::{
@@ -9,9 +9,15 @@ use plenary_procedure::{
     state::{MeetingKind, Parameters, Participation, Start, WaiverReason},
     values::{Deadline, Document, Text, Words, Zone},
 };
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 
-use crate::{args::values::parse, files::read_file, forms::timezone, problem::Problem, text::table};
+use crate::{
+    args::values::parse,
+    files::{named, read_text},
+    problem::Problem,
+    text::table,
+    timezone,
+};
 
 /// The largest notice, in bytes.
 const BYTES_MAX: usize = 65_536;
@@ -40,17 +46,21 @@ reason = "notice"                # importance, outage, meeting-decision, calenda
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
+    #[serde(deserialize_with = "with_or_without_quotes")]
     meeting: String,
     kind: MeetingKind,
     title: String,
     place: Option<String>,
     zone: String,
+    #[serde(deserialize_with = "with_or_without_quotes")]
     starts: String,
+    #[serde(deserialize_with = "with_or_without_quotes")]
     ends: String,
     participation: Participation,
+    #[serde(deserialize_with = "with_or_without_quotes")]
     contributions: String,
     registration: Option<String>,
-    notice: Option<PathBuf>,
+    notice: Option<String>,
     #[serde(default)]
     departures: Vec<FileDeparture>,
 }
@@ -62,6 +72,14 @@ struct FileDeparture {
     reason: WaiverReason,
 }
 
+/// A number, a date or a time, which TOML lets people write either way.
+fn with_or_without_quotes<'de, D: Deserializer<'de>>(field: D) -> Result<String, D::Error> {
+    let value = toml::Value::deserialize(field)?;
+    let text = value.as_str().map(str::to_owned).or_else(|| value.as_datetime().map(ToString::to_string));
+    let text = text.or_else(|| value.as_integer().map(|number| number.to_string()));
+    text.ok_or_else(|| serde::de::Error::custom("write this value between quotation marks"))
+}
+
 /// Reads a notice, and resolves its dates in its zone.
 ///
 /// `document` makes a document of the notice as it was sent.
@@ -70,12 +88,10 @@ pub fn read(
     now: Moment,
     document: impl FnOnce(&Path) -> Result<Document, Problem>,
 ) -> Result<MeetingAnnounce, Problem> {
-    let bytes = read_file(path, BYTES_MAX)?;
-    let text = String::from_utf8(bytes).map_err(|_| wrong(path, "it is not UTF-8 text"))?;
-    let file: File = toml::from_str(&text).map_err(|error| wrong(path, &error.to_string()))?;
+    let file: File = toml::from_str(&read_text(path, BYTES_MAX)?).map_err(|error| wrong(path, &error.to_string()))?;
     let sent = match &file.notice {
         // Paths are relative to the file that names them.
-        Some(sent) => Some(document(&path.with_file_name("").join(sent))?),
+        Some(sent) => Some(document(&named(&path.with_file_name(""), sent))?),
         None => None,
     };
     resolve(file, now, sent)
@@ -90,7 +106,7 @@ fn wrong(path: &Path, why: &str) -> Problem {
 
 fn resolve(file: File, now: Moment, sent: Option<Document>) -> Result<MeetingAnnounce, Problem> {
     let starts = timezone::instant(&file.zone, &file.starts)?;
-    let ends: Date = parse("ends", &file.ends)?;
+    let ends: Date = parse("ends", &timezone::dashed(&file.ends))?;
     let last = ends.begins(0).ok_or_else(out_of_range)?;
     let first = deadline_of(&file.contributions)?.1.begins(0).ok_or_else(out_of_range)?;
     let zone = timezone::table(&file.zone, now.min(first).min(starts), last.max(starts))?;
@@ -130,7 +146,7 @@ fn deadline_of(text: &str) -> Result<(Words, Date), Problem> {
             ));
         }
     };
-    Ok((words, parse("a deadline's date", date)?))
+    Ok((words, parse("a deadline's date", &timezone::dashed(date))?))
 }
 
 /// A deadline in a zone of which only the name is given.
@@ -179,8 +195,10 @@ pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters) 
     let due = start.minus_days(parameters.contribution_days).map_or_else(String::new, |date| {
         format!("contributions {} days before would be due by {date}\n", parameters.contribution_days)
     });
+    let instant = notice.starts.instant.0;
+    let opens = timezone::local(notice.zone.name.0.as_str(), instant).unwrap_or_default();
     format!(
-        "meeting {}   {place}, {start} to {} ({})\n{}{due}",
+        "meeting {}   {place}, {start} to {} ({})\nopens {opens}, which is {instant}\n{}{due}",
         notice.meeting,
         notice.ends,
         notice.zone.name,
@@ -249,13 +267,27 @@ mod tests {
         assert!(!is_short(&notice, announced(), &parameters()));
         assert_eq!(
             calendar(&notice, announced(), &parameters()),
-            "meeting 1   Geneva, 2017-10-17 to 2017-10-19 (Europe/Zurich)\n           \
+            "meeting 1   Geneva, 2017-10-17 to 2017-10-19 (Europe/Zurich)\n\
+             opens 2017-10-17 09:30 +02:00, which is 2017-10-17T07:30:00Z\n           \
              what               date        last second           days before  needed  rule\n  \
              met      announced          2017-06-07  -                     132          28      R30 ToR 2.9 (2017)\n  \
              departs  contributions due  2017-10-10  2017-10-10T21:59:59Z  7            12      R31 ToR 2.10 (2017)\n  \
              met      registration due   2017-10-10  2017-10-10T21:59:59Z  7            7       R23 circular 10 (2017)\n\
              contributions 12 days before would be due by 2017-10-05\n"
         );
+    }
+
+    #[test]
+    fn a_notice_is_the_same_however_it_is_written() {
+        for (usual, other) in [
+            ("\"2017-10-17 09:30\"", "2017-10-17T09:30:00"),
+            ("\"2017-10-17 09:30\"", "2017-10-17T07:30:00Z"),
+            ("\"2017-10-19\"", "2017-10-19"),
+            ("\"1\"", "1"),
+            ("\n", "\r"),
+        ] {
+            assert_eq!(notice(&EXAMPLE.replace(usual, other)).unwrap(), notice(EXAMPLE).unwrap(), "{other}");
+        }
     }
 
     #[test]

@@ -9,14 +9,15 @@ use plenary_procedure::{
 use serde_json::Value;
 
 use crate::{
-    args::{forms::FormArgs, values::parse},
+    args::forms::FormArgs,
     client::session::Session,
     exit::Exit,
     forms::{commands, form},
     problem::Problem,
     screen::{Screen, record},
     submission::{self, FollowUp, document, draft::Draft, partial_record::PartialRecord, signers},
-    text::plain,
+    text::{plain, quoted},
+    timezone,
 };
 
 /// Writes a record of a type, or prints its form.
@@ -41,7 +42,7 @@ pub fn write(
     session: &Session<'_>,
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
-    let at = args.at.as_deref().map(|time| parse("--at", time)).transpose()?;
+    let at = args.at.as_deref().map(timezone::moment).transpose()?;
     let key = if args.unsigned { None } else { Some(session.key()?) };
     let group = group(record_type, &body, session)?;
     let asked = signers::SigningRequest {
@@ -55,7 +56,7 @@ pub fn write(
     let draft = Draft { record_type, group, at, body, signers };
     let follow_up = match &args.form {
         Some(path) => {
-            let next = format!("plenary verify receipt {}.receipt", path.display());
+            let next = format!("plenary verify receipt {}.receipt", quoted(path));
             FollowUp { document: Some(path.clone()), next }
         }
         None => FollowUp::then("plenary records list"),
@@ -65,7 +66,7 @@ pub fn write(
         None => {
             let partial = PartialRecord::unsigned(draft.line(session.ledger()?, session.machine.now())?)?;
             if session.settings.is_dry_run {
-                return submission::show_dry_run(screen, &partial, "nothing was written (dry run)");
+                return submission::show_dry_run(session, screen, &partial, "nothing was written (dry run)");
             }
             submission::pass_on(screen, &partial, &submission::path(&partial))
         }
@@ -77,8 +78,11 @@ fn group(record_type: RecordType, body: &Object, session: &Session<'_>) -> Resul
     let is_group_s = match record_type.reach() {
         Reach::Group | Reach::Founding => true,
         Reach::Ledger => false,
-        // About a participant it names the group, about an organisation none.
-        Reach::Either => body.get("who").and_then(Value::as_str).and_then(Pid::parse).is_some(),
+        // About a participant or a subject of a group it names the group, about an organisation none.
+        Reach::Either => match body.get("subject").and_then(Value::as_str) {
+            Some(subject) => !subject.starts_with("organization/"),
+            None => body.get("who").and_then(Value::as_str).and_then(Pid::parse).is_some(),
+        },
     };
     if is_group_s { Ok(Some(session.group()?.clone())) } else { Ok(None) }
 }

@@ -6,6 +6,7 @@ use plenary_procedure::{record::RecordType, rules};
 use thiserror::Error;
 
 use super::Explanation;
+use crate::text::quoted;
 
 /// Why a key cannot be used.
 #[derive(Debug, Error)]
@@ -75,7 +76,7 @@ impl KeyProblem {
     pub(super) fn explanation(&self) -> Explanation {
         match self {
             Self::Readable { path, mode } => {
-                let path = path.display();
+                let path = quoted(path);
                 Explanation::new(format!("{path} has mode {mode:04o}"), format!("chmod 600 {path}"))
             }
             Self::Missing { path } => {
@@ -83,13 +84,13 @@ impl KeyProblem {
             }
             Self::Form { path } => Explanation::new(
                 path.display().to_string(),
-                "use an ssh-ed25519 or sk-ssh-ed25519 key; plenary key new makes one",
+                "use an ssh-ed25519 or sk-ssh-ed25519 key; plenary key new makes one, and PuTTYgen exports a .ppk as one",
             ),
             Self::Exists { path } => {
                 Explanation::new(path.display().to_string(), "use it, or give another path with --file")
             }
             Self::Passphrase { path } => {
-                let path = path.display();
+                let path = quoted(path);
                 Explanation::new(
                     format!("{path} cannot be used without asking, and --no-input forbids to ask"),
                     format!("ssh-add {path}, then give --key {path}.pub"),

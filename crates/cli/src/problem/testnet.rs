@@ -5,13 +5,13 @@ use std::{io, path::PathBuf};
 use thiserror::Error;
 
 use super::exits;
-use crate::exit::Exit;
+use crate::{exit::Exit, text::quoted};
 
 /// Why a network on this machine cannot be used.
 #[derive(Debug, Error)]
 pub enum TestnetProblem {
     /// There is no network in the folder.
-    #[error("there is no network in {home}\n  do: plenary testnet up --home {home}", home = home.display())]
+    #[error("there is no network in {home}\n  do: plenary testnet up --home {home}", home = quoted(home))]
     Absent {
         /// The folder.
         home: PathBuf,
@@ -25,19 +25,19 @@ pub enum TestnetProblem {
         known: String,
     },
     /// The folder has nodes, and is no network.
-    #[error("{home} holds nodes, and no network\n  do: give another folder with --home, or move this one away", home = home.display())]
+    #[error("{home} holds nodes, and no network\n  do: give another folder with --home, or move this one away", home = quoted(home))]
     NoNetwork {
         /// The folder.
         home: PathBuf,
     },
     /// Another process plays the history in the folder.
-    #[error("a demonstration runs in {home} already\n  do: plenary status, or stop the other one first", home = home.display())]
+    #[error("a demonstration runs in {home} already\n  do: plenary status, or stop the other one first", home = quoted(home))]
     Playing {
         /// The folder.
         home: PathBuf,
     },
     /// The folder holds the history that another version plays.
-    #[error("the demonstration in {home} was begun by a version of plenary that plays other records\n  do: plenary testnet reset --home {home} deletes it, or plenary demo --home FOLDER begins another", home = home.display())]
+    #[error("the demonstration in {home} was begun by a version of plenary that plays other records\n  do: plenary testnet reset --home {home} deletes it, or plenary demo --home FOLDER begins another", home = quoted(home))]
     OtherHistory {
         /// The folder.
         home: PathBuf,

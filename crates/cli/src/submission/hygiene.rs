@@ -7,7 +7,7 @@ use plenary_hygiene::{
     finding::{Finding, Kind},
 };
 
-use crate::screen::Screen;
+use crate::{screen::Screen, text::quoted};
 
 /// Says in one line that a file has in it what should not be recorded; that is for its author to judge.
 pub fn warn(file: &Path, document: &[u8], screen: &mut Screen<'_>) {
@@ -18,7 +18,7 @@ pub fn warn(file: &Path, document: &[u8], screen: &mut Screen<'_>) {
         many => format!("{many} findings"),
     };
     let words: Vec<&str> = kinds(&findings).into_iter().map(Kind::as_str).collect();
-    let (name, words) = (file.display(), words.join(", "));
+    let (name, words) = (quoted(file), words.join(", "));
     screen.say(&format!("warn       {count} in {name}: {words}; plenary document check {name} shows where"));
 }
 

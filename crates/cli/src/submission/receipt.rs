@@ -10,6 +10,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::receipt_folder::ReceiptFolder,
+    text::quoted,
 };
 
 /// How often a receipt is asked for that validators have not signed for yet, unless less patience is asked for.
@@ -31,7 +32,7 @@ pub fn save_receipt(
     id: Digest,
     folder: &ReceiptFolder,
 ) -> Result<(), Problem> {
-    let later = format!("plenary receipt get {} fetches the receipt in some seconds", folder.path().display());
+    let later = format!("plenary receipt get {} fetches the receipt in some seconds", quoted(folder.path()));
     let patience = u32::try_from(session.settings.wait_s.saturating_mul(2)).unwrap_or(u32::MAX);
     let mut tries = RECEIPT_TRIES.min(patience).max(1);
     let receipt = loop {

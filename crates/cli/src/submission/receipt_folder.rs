@@ -17,10 +17,10 @@
 
 use std::{
     fs,
-    path::{Path, PathBuf},
+    path::{Component, Path, PathBuf},
 };
 
-use plenary_core::Digest;
+use plenary_core::{Digest, archive};
 use plenary_rpc::answer::{Change, Receipt};
 use plenary_verifier::{
     epochs::{EpochFiles, TipFiles},
@@ -29,7 +29,7 @@ use plenary_verifier::{
 };
 
 use crate::{
-    files::{read_file, replace},
+    files::{make_folder, read_file, replace, write_into},
     problem::Problem,
 };
 
@@ -38,9 +38,6 @@ const BYTES_MAX: usize = 8 << 20;
 
 /// The folder of the changes of validators.
 const EPOCHS: &str = "epochs";
-
-/// The most changes of validators that have a name of four digits.
-const EPOCHS_MAX: u32 = 9_999;
 
 /// An entry, and what shows where it stands.
 pub type ProvenEntry = (Vec<u8>, Vec<u8>);
@@ -105,7 +102,7 @@ impl ReceiptFolder {
             fs::remove_dir_all(&folder).map_err(|error| Problem::file(&folder, error))?;
         }
         if !changes.is_empty() {
-            fs::create_dir_all(&folder).map_err(|error| Problem::file(&folder, error))?;
+            make_folder(&folder)?;
         }
         for (number, change) in (1_u32..).zip(changes) {
             self.write(&format!("{EPOCHS}/{number:04}.entry"), change.entry.as_bytes())?;
@@ -114,16 +111,28 @@ impl ReceiptFolder {
         Ok(())
     }
 
-    /// The changes of validators: as many as there are without a gap.
+    /// The changes of validators; a gap among them is a file that is missing.
     pub fn epochs(&self) -> Result<Vec<ProvenEntry>, Problem> {
-        let mut changes = Vec::new();
-        for number in 1..=EPOCHS_MAX {
-            match self.pair(&format!("{EPOCHS}/{number:04}.entry"), &format!("{EPOCHS}/{number:04}.proof"))? {
-                None => break,
-                Some(change) => changes.push(change),
+        let is_half = |name: &String| {
+            let number = name.strip_suffix(".entry").or_else(|| name.strip_suffix(".proof"));
+            number.is_some_and(|number| number.len() == 4 && number.bytes().all(|digit| digit.is_ascii_digit()))
+        };
+        let files = fs::read_dir(self.0.join(EPOCHS)).into_iter().flatten().flatten();
+        let halves = files.filter_map(|file| file.file_name().into_string().ok()).filter(is_half).count();
+        let half = |number, kind| self.read(&format!("{EPOCHS}/{number:04}.{kind}"));
+        (1..=halves.div_ceil(2)).map(|number| Ok((half(number, "entry")?, half(number, "proof")?))).collect()
+    }
+
+    /// Unpacks a receipt that came as one archive, as a node's pages give it; none if `bytes` are no such archive.
+    pub fn unpack(bytes: &[u8], folder: &Path) -> Result<Option<Self>, Problem> {
+        let Ok(parts) = archive::read(bytes) else { return Ok(None) };
+        for (name, bytes) in parts {
+            // No name leads out of the folder.
+            if Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
+                write_into(folder, name, bytes)?;
             }
         }
-        Ok(changes)
+        Ok(Some(Self(folder.to_path_buf())))
     }
 
     /// Two files of which one says nothing without the other, if they are there.
@@ -148,14 +157,16 @@ impl ReceiptFolder {
 
     /// The receipt, if all of it is there.
     pub fn receipt(&self) -> Result<Option<ReceiptFiles>, Problem> {
-        let read = || {
-            let (genesis, entry, proof) = (self.read("genesis")?, self.read("entry")?, self.read("proof")?);
-            Ok(ReceiptFiles { genesis, entry, proof, epochs: self.epochs()?, tip: self.pair("seal", "seal.path")? })
-        };
-        match read() {
+        match self.whole() {
             Err(Problem::FileMissing { .. }) => Ok(None),
             other => other.map(Some),
         }
+    }
+
+    /// The receipt, or which file of it is missing.
+    pub fn whole(&self) -> Result<ReceiptFiles, Problem> {
+        let (genesis, entry, proof) = (self.read("genesis")?, self.read("entry")?, self.read("proof")?);
+        Ok(ReceiptFiles { genesis, entry, proof, epochs: self.epochs()?, tip: self.pair("seal", "seal.path")? })
     }
 
     fn read(&self, name: &str) -> Result<Vec<u8>, Problem> {
@@ -163,7 +174,7 @@ impl ReceiptFolder {
     }
 
     fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Problem> {
-        fs::create_dir_all(&self.0).map_err(|error| Problem::file(&self.0, error))?;
+        make_folder(&self.0)?;
         replace(&self.0.join(name), bytes)
     }
 }

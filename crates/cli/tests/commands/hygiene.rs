@@ -32,7 +32,7 @@ fn a_document_is_checked_before_it_is_hashed() {
 #[test]
 fn what_cannot_be_examined_is_not_clean() {
     let desk = Desk::new("http://127.0.0.1:1", june);
-    let broken = desk.file("broken.docx", "PK and nothing more");
+    let broken = desk.file("broken.docx", "PK\x03\x04 and nothing more");
     let done = desk.type_in(&format!("document check {broken} --json"));
     assert_eq!(done.exit, Exit::Refused);
     let answer: Value = serde_json::from_str(&done.data).unwrap();
@@ -47,7 +47,10 @@ fn who_submits_is_warned_before_the_digest_is_made() {
     announce(&desk);
     let desk = desk.at(october);
     let submit = |file: &str| {
-        let line = format!("contribution submit {file} --meeting 1 --title A --dry-run --key {}", desk.key(MEMBER));
+        let line = format!(
+            "contribution submit {file} --meeting 1 --title A --acknowledge-copyright --dry-run --key {}",
+            desk.key(MEMBER)
+        );
         desk.must(&line).talk
     };
     let dirty = desk.file("dirty.txt", "Contact:\nanna.muster@example.org\nthe wireless key: s3cretKey\n");

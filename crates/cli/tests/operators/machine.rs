@@ -13,7 +13,7 @@ use tempfile::TempDir;
 use crate::typed::Done;
 
 /// How often something is asked before a test gives up; each time takes a process.
-const PATIENCE: u32 = 5_000;
+const PATIENCE: u32 = 20_000;
 
 /// One network at a time: each looks for free ports.
 static ALONE: Mutex<()> = Mutex::new(());

@@ -5,6 +5,7 @@
 mod backup;
 mod doctor;
 mod machine;
+mod readiness;
 mod testnet;
 mod trouble;
 #[path = "../typed/mod.rs"]

@@ -13,7 +13,7 @@ tests:
       - {series: 'plenary_validator_connected{instance="a",validator="b"}', values: '1x10 0x80'}
       - {series: 'plenary_validators{instance="a"}', values: '4x90'}
       - {series: 'plenary_validators_needed{instance="a"}', values: '3x90'}
-      - {series: 'plenary_validators_reachable{instance="a"}', values: '4x10 3x80'}
+      - {series: 'plenary_validators_voting{instance="a"}', values: '4x10 3x80'}
       - {series: 'plenary_validator_last_vote_timestamp_seconds{instance="a",validator="a"}', values: '0+60x90'}
       - {series: 'plenary_validator_last_vote_timestamp_seconds{instance="a",validator="b"}', values: '0+60x10 600x80'}
       - {series: 'plenary_consensus_rounds_total{instance="a",outcome="decided"}', values: '0+1x90'}

@@ -78,6 +78,20 @@ impl Ledger {
         format!("http://{}", Config::read(&self.home(name)).unwrap().web.listen)
     }
 
+    /// A validator that was removed says so wherever it is asked, and counts for one that came after its start.
+    pub(crate) fn tell_of_seats(&self, removed: &str, added: &str) {
+        let home = self.home(removed);
+        let ops = Config::read(&home).unwrap().ops.listen;
+        let get = |path| Done::of(Command::new("curl").args(["--silent", &format!("http://{ops}/{path}")])).data;
+        let typed = |command| self.type_in(&format!("{command} --home {}", home.display())).said();
+        for said in [typed("status --ready"), typed("doctor"), get("readyz?verbose")] {
+            assert!(said.contains("took it away"), "{said}");
+        }
+        let metrics = get("metrics");
+        assert!(metrics.contains("plenary_seat 0\n"), "{metrics}");
+        assert!(metrics.contains(&format!("contradictions_total{{validator=\"{added}\"}} 0")), "{metrics}");
+    }
+
     pub(crate) fn json(&self, line: &str) -> Value {
         serde_json::from_str(&self.must(&format!("{line} --json")).data).unwrap()
     }

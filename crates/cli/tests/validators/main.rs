@@ -99,6 +99,9 @@ fn validators_join_are_replaced_and_leave_under_load() {
     dossiers::check(&ledger, &dossiers);
     let height = ledger.height("newcomer-d");
     ledger.until("university-c follows", |ledger| ledger.height("university-c") >= height);
+    ledger.tell_of_seats("university-c", "newcomer-e");
+    ledger.must("testnet stop university-c");
+    ledger.must("testnet start university-c");
 
     ledger.until("operator-a has its seat again", |ledger| {
         ledger.type_in(&format!("status --node {}", ledger.url("operator-a"))).data.contains("operator-a (validator")

@@ -2,19 +2,19 @@
 
 use std::fs;
 
-use plenary_core::{Checkpoint, Digest};
+use plenary_core::Checkpoint;
 use serde_json::{Value, json};
 
 use crate::{
     args::AnchorVerb,
     client::{
-        anchors::{path, paths, read},
+        anchors::{path, paths, read, spelled},
         machine::Machine,
         session::Session,
     },
     commands::verify::known_heads::KnownHeads,
     exit::Exit,
-    files::replace,
+    files::{make_folder, replace},
     problem::Problem,
     screen::Screen,
 };
@@ -32,7 +32,7 @@ pub fn run(verb: &AnchorVerb, session: &Session<'_>, screen: &mut Screen<'_>) ->
 
 fn add(name: &str, anchor: &str, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let path = path(name, machine)?;
-    let anchor = match Digest::parse(anchor) {
+    let anchor = match spelled(anchor)? {
         Some(anchor) => anchor,
         None => read(&machine.path(anchor)?)?,
     };
@@ -41,7 +41,7 @@ fn add(name: &str, anchor: &str, machine: &Machine, screen: &mut Screen<'_>) -> 
         Ok(_) => {}
         Err(Problem::FileMissing { .. }) => {
             let folder = path.parent().unwrap_or(&path);
-            fs::create_dir_all(folder).map_err(|error| Problem::file(folder, error))?;
+            make_folder(folder)?;
             replace(&path, format!("{anchor}\n").as_bytes())?;
         }
         Err(problem) => return Err(problem),

@@ -21,6 +21,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::document,
+    text::quoted,
 };
 
 /// How often a node is asked for a dossier while its newest block is not cosigned; it waits a second each time.
@@ -46,7 +47,7 @@ fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit
         return screen.done(&format!("bash SCRIPT {command}"));
     }
     let (subject, entries) = (&dossier.about.subject, dossier.entries.len());
-    let script = format!("plenary dossier explain {path} --script");
+    let script = format!("plenary dossier explain {} --script", quoted(path.to_string()));
     screen.json(&json!({
         "subject": subject.as_str(), "entries": entries, "script": script, "arguments": command,
     }))?;
@@ -58,7 +59,7 @@ fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit
          \n  {script} > verify-dossier.sh\n  bash verify-dossier.sh {command}\n\
          \nTake ANCHOR from a printed circular or another channel, and never from the dossier."
     ))?;
-    screen.done(&format!("plenary verify dossier {path}"))
+    screen.done(&format!("plenary verify dossier {}", quoted(path.to_string())))
 }
 
 /// The subject that is meant: as the ledger has it, or one of the group such as `meeting/1`.
@@ -122,7 +123,7 @@ pub fn get(
     // Without an anchor the node alone has said which ledger this is.
     let told = trusted.map_or_else(|| format!("holds, if {ledger} is your ledger"), |_| "VERIFIED".to_owned());
     screen.say(&format!("dossier    of {subject}: {entries} entries, {chains} chains ({told})"));
-    screen.next(&format!("plenary verify dossier {path}"));
+    screen.next(&format!("plenary verify dossier {}", quoted(&path)));
     Ok(exit)
 }
 

@@ -41,7 +41,9 @@ pub fn run(verb: &ExportVerb, session: &Session<'_>, screen: &mut Screen<'_>) ->
         }
         ExportVerb::Pages { folder } => pages::run(folder, session, screen),
         ExportVerb::Records(source) => export(source, records::write, session, screen),
-        ExportVerb::Signers(source) => export(source, signers::write, session, screen),
+        ExportVerb::Signers { old_openssh, source } => {
+            export(source, |checked, screen| signers::write(checked, *old_openssh, screen), session, screen)
+        }
         ExportVerb::Keys { folder, source } => {
             export(source, |checked, screen| keys::write(folder, checked, screen), session, screen)
         }

@@ -18,7 +18,7 @@ use crate::{
         document, receipt,
         receipt_folder::{ReceiptFiles, ReceiptFolder},
     },
-    text::plain,
+    text::{plain, quoted},
 };
 
 /// Carries out a verb.
@@ -40,7 +40,11 @@ fn get(session: &Session<'_>, screen: &mut Screen<'_>, what: &str, out: Option<&
     screen.show(&path)?;
     // Verifying a file finds the receipt beside it.
     let is_file = is_usual && Path::new(what).is_file();
-    screen.done(&if is_file { format!("plenary verify {what}") } else { format!("plenary verify receipt {path}") })
+    screen.done(&if is_file {
+        format!("plenary verify {}", quoted(what))
+    } else {
+        format!("plenary verify receipt {}", quoted(&path))
+    })
 }
 
 /// The record that `what` names, and the usual folder of its receipt.
@@ -103,7 +107,7 @@ pub fn held(file: &Path) -> Result<(ReceiptFolder, ReceiptFiles), Problem> {
         Some(held) => Ok((folder, held)),
         None => Err(Problem::not_found(
             format!("there is no receipt in {}", folder.path().display()),
-            format!("plenary receipt get {} fetches it", file.display()),
+            format!("plenary receipt get {} fetches it", quoted(file)),
         )),
     }
 }
@@ -157,7 +161,7 @@ fn show(screen: &mut Screen<'_>, file: &Path) -> Result<Exit, Problem> {
         screen.say(&format!("notice: {notice}"));
     }
     screen.say("nothing of this has been checked");
-    screen.done(&format!("plenary verify receipt {}", folder.path().display()))
+    screen.done(&format!("plenary verify receipt {}", quoted(folder.path())))
 }
 
 fn describe(file: &RecordFile, outcome: &Outcome, proof: &Receipt) -> String {
@@ -226,5 +230,5 @@ fn explain(screen: &mut Screen<'_>, file: &Path, is_script: bool) -> Result<Exit
         head.root,
         file.display()
     ))?;
-    screen.done(&format!("plenary verify receipt {path}"))
+    screen.done(&format!("plenary verify receipt {}", quoted(path.to_string())))
 }

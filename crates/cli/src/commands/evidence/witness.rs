@@ -25,6 +25,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
 
 pub mod judge;
@@ -60,7 +61,7 @@ fn init(home: &Home, name: &str, screen: &mut Screen<'_>) -> Result<Exit, Proble
     screen.show(&format!("witness    {key}\n"))?;
     screen.json(&json!({ "witness": key.to_string() }))?;
     screen.say("publish this line: with it others check what this witness cosigns, and a ledger can demand it");
-    screen.done(&format!("plenary witness cosign --home {}", home.path().display()))
+    screen.done(&format!("plenary witness cosign --home {}", quoted(home.path())))
 }
 
 fn open(witness: &WitnessHome, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<WitnessState, Problem> {

@@ -16,6 +16,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
 
 /// How many blocks are replayed between two messages on the progress.
@@ -34,7 +35,7 @@ pub fn run(verb: &BackupVerb, options: &Options, machine: &Machine, screen: &mut
                 "not checked: whether this is your ledger, and how recent it is; compare both with another node\n\
                  not checked: the settings, which nobody signs",
             );
-            screen.done(&format!("plenary backup restore {} --home NEW-FOLDER", folder.display()))
+            screen.done(&format!("plenary backup restore {} --home NEW-FOLDER", quoted(folder)))
         }
         BackupVerb::Restore { folder } => restore(folder, &home, screen),
     }
@@ -45,7 +46,7 @@ fn create(folder: &Path, home: &Home, screen: &mut Screen<'_>) -> Result<Exit, P
     screen.show(&folder.display().to_string())?;
     screen.json(&json!({ "backup": folder.display().to_string() }))?;
     screen.say("it holds the ledger and the settings; no key, no journal, no document and no vault");
-    screen.done(&format!("plenary backup verify {}", folder.display()))
+    screen.done(&format!("plenary backup verify {}", quoted(folder)))
 }
 
 fn restore(folder: &Path, home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
@@ -62,14 +63,17 @@ fn restore(folder: &Path, home: &Home, screen: &mut Screen<'_>) -> Result<Exit, 
          the others let it in once these are published; it votes once the validators are changed",
     );
     if let Some(form) = entrusted {
-        screen.say(&format!("later, plenary key entrust {} lets the node attest documents again", form.display()));
+        screen.say(&format!("later, plenary key entrust {} lets the node attest documents again", quoted(&form)));
     }
     if config.vault.organization.is_some() {
         screen.say(&format!(
             "its vault is in no backup: before it starts, make one, or take [vault] out of {home}/node.toml"
         ));
     }
-    screen.done(&format!("plenary validators prepare --home {home} --out keys.toml --node URL    (of another node)"))
+    screen.done(&format!(
+        "plenary validators prepare --home {} --out keys.toml --node URL    (of another node)",
+        quoted(home.to_string())
+    ))
 }
 
 /// Says from time to time how far a replay is.

@@ -40,7 +40,7 @@ use crate::{
     files::read_file,
     problem::Problem,
     screen::Screen,
-    text::plain,
+    text::{plain, quoted},
 };
 
 /// How long another node may take to accept a connection.
@@ -55,8 +55,8 @@ const GENESIS_BYTES_MAX: usize = 65_536;
 /// A mebibyte, in bytes.
 const MIB: u64 = 1 << 20;
 
-/// What helps against what a healthy node warns of, by the name of its check.
-pub fn remedy(check: &str) -> Option<&'static str> {
+/// What helps against what a healthy node warns of, by the name and the words of its check.
+pub fn warning(check: &str, words: &str) -> Option<&'static str> {
     match check {
         "operators" => Some(
             "the secretariat registers who runs them, with a key: plenary network register writes the forms; who is \
@@ -67,6 +67,12 @@ pub fn remedy(check: &str) -> Option<&'static str> {
              replace with its spare, or who has vouched signs plenary key withdraw",
         ),
         "spares" => Some("each names one with plenary key replace, and keeps it in a safe"),
+        "agreement" if words.contains("not voting") => {
+            Some("who runs them asks plenary doctor there why they do not vote")
+        }
+        "participation" if words.contains("took it away") => {
+            Some("nothing, unless this node should have kept its seat")
+        }
         "next-edition" => Some("install a newer version of plenary on this machine before then"),
         "next-keys" => Some(
             "each operator publishes their own: plenary validators prepare, then plenary record make \
@@ -197,7 +203,7 @@ fn at_home(
                 "journal",
                 Exit::Key,
                 format!("{loss}; nobody knows what this node has signed, so that it will only follow"),
-                "plenary validators prepare --new-key, and have the validators changed",
+                "plenary validators prepare --new-key, start the node, and have the validators changed; put no old journal back",
             ));
         }
         Err(error) if error.is_running() => return Some(Some(settings.config)),
@@ -207,7 +213,7 @@ fn at_home(
         }
     }
     findings.extend(ports(&settings));
-    let remedy = format!("plenary start --home {}, or systemctl start plenary", home.path().display());
+    let remedy = format!("plenary start --home {}, or systemctl start plenary", quoted(home.path()));
     findings.push(Finding::ill("node", Exit::Unreachable, "it does not run", remedy));
     None
 }
@@ -272,7 +278,7 @@ fn ask_as_machine(config: &Config) -> Result<Vec<Finding>, Problem> {
         let (word, rest) = line.split_once(' ')?;
         let (name, words) = rest.split_once(": ")?;
         match word {
-            "ok" => Some(match remedy(name) {
+            "ok" => Some(match warning(name, words) {
                 Some(remedy) => Finding::odd(name, words, remedy),
                 None => Finding::well(name, words),
             }),
@@ -299,7 +305,7 @@ fn ask(remote: &Remote, config: Option<&Config>, now: Moment, findings: &mut Vec
         None => clock(&status, now),
     });
     for check in health.checks.iter().filter(|check| !is_clock(check)) {
-        findings.push(match (check.holds, remedy(&check.name)) {
+        findings.push(match (check.holds, warning(&check.name, &check.words)) {
             (true, Some(remedy)) => Finding::odd(&check.name, &*check.words, remedy),
             (true, None) => Finding::well(&check.name, &*check.words),
             (false, _) => Finding { remedy: None, ..Finding::ill(&check.name, Exit::NotReady, &*check.words, "") },
@@ -352,7 +358,10 @@ fn missing(name: &str, config: Option<&Config>) -> Finding {
         Ok(()) => Finding::odd(
             name,
             format!("not connected, though something answers at {address}"),
-            format!("compare plenary network genesis show with who runs {name}, and the versions of both programs"),
+            format!(
+                "compare plenary network genesis show with who runs {name}, and the versions of both programs; \
+ plenary validators show on their node says whether this one is still among the validators"
+            ),
         ),
         Err(error) => {
             let words = format!("not connected: {address}: {error}");

@@ -12,7 +12,7 @@ use std::{
 use plenary_core::{Genesis, MemberKey, Name};
 use serde_json::json;
 
-use crate::{client::keyfile, exit::Exit, files::write_into, problem::Problem, screen::Screen};
+use crate::{client::keyfile, exit::Exit, files::write_into, problem::Problem, screen::Screen, text::quoted};
 
 /// Writes a form of `organization.register` for each organisation that runs a validator and has no key yet.
 pub fn write(genesis: &Genesis, keys: &[PathBuf], out: &Path, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
@@ -36,7 +36,7 @@ pub fn write(genesis: &Genesis, keys: &[PathBuf], out: &Path, screen: &mut Scree
     }
     screen.json(&json!({ "forms": forms.keys().map(|name| out.join(name)).collect::<Vec<_>>() }))?;
     screen.say("write the name, the country and the category of each organisation into its form");
-    screen.next(&format!("plenary organization register {}/FORM --key SECRETARIAT    (each)", out.display()));
+    screen.next(&format!("plenary organization register {}/FORM --key SECRETARIAT    (each)", quoted(out)));
     Ok(Exit::Done)
 }
 

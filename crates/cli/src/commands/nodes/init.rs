@@ -13,6 +13,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
 
 /// Makes the home, and writes the request that goes to the secretariat.
@@ -44,6 +45,6 @@ pub fn run(args: &InitArgs, options: &Options, machine: &Machine, screen: &mut S
     screen.show(&request_path.display().to_string())?;
     screen.json(&request)?;
     screen.say("send this file to the secretariat; it holds public keys, and comes back as an invitation");
-    screen.say(&format!("later, plenary key entrust {} lets the node attest documents", entrusted.display()));
-    screen.done(&format!("plenary network join INVITATION --home {}", home.path().display()))
+    screen.say(&format!("later, plenary key entrust {} lets the node attest documents", quoted(&entrusted)));
+    screen.done(&format!("plenary network join INVITATION --home {}", quoted(home.path())))
 }

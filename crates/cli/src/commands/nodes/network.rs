@@ -16,7 +16,6 @@ mod continuation;
 
 use std::{
     collections::BTreeMap,
-    fs,
     net::SocketAddr,
     path::{Path, PathBuf},
 };
@@ -35,7 +34,7 @@ use serde_json::{Value, json};
 use crate::{
     args::{GenesisVerb, NetworkVerb, Options, values::parse},
     client::{
-        keyfile,
+        anchors, keyfile,
         machine::Machine,
         session::Session,
         settings::{self, Settings},
@@ -48,10 +47,10 @@ use crate::{
         validators::Register,
     },
     exit::Exit,
-    files::{read_file, replace},
+    files::{named, read_file, read_text, replace},
     problem::Problem,
     screen::Screen,
-    text::{plain, table},
+    text::{plain, quoted, table},
 };
 
 /// The largest invitation or genesis file, in bytes.
@@ -107,7 +106,7 @@ struct FoundingForm {
 #[serde(deny_unknown_fields)]
 struct Holder {
     who: String,
-    key_of: PathBuf,
+    key_of: String,
 }
 
 /// A node of a network.
@@ -204,7 +203,7 @@ fn read(path: &Path) -> Result<Invitation, Problem> {
         )
     };
     let file = if path.is_dir() { path.join(IN_FOLDER) } else { path.to_path_buf() };
-    let bytes = read_file(&file, BYTES_MAX)?;
+    let bytes = read_text(&file, BYTES_MAX)?.into_bytes();
     let end = bytes.iter().position(|byte| *byte == b'\n').ok_or_else(|| wrong("it has no whole line"))?;
     let (line, rest) = bytes.split_at_checked(end.saturating_add(1)).unwrap_or((&bytes, &[]));
     let ledger = Ledger::found(line).map_err(|error| wrong(&format!("its genesis line is malformed ({error})")))?;
@@ -214,12 +213,15 @@ fn read(path: &Path) -> Result<Invitation, Problem> {
         words.next().is_none().then(|| Node { name: name.to_owned(), peer: peer.to_owned(), address })
     };
     let rest = str::from_utf8(rest).map_err(|_| wrong("it is not UTF-8 text"))?;
-    let nodes = rest.lines().map(|text| node(text).ok_or_else(|| wrong("a node's line is malformed")));
+    let nodes = rest
+        .lines()
+        .filter(|text| !text.is_empty())
+        .map(|text| node(text).ok_or_else(|| wrong("a node's line is malformed")));
     Invitation::of(ledger.line().to_vec(), nodes.collect::<Result<_, _>>()?)
 }
 
 fn from_toml<T: for<'de> Deserialize<'de>>(path: &Path, remedy: &str) -> Result<T, Problem> {
-    let text = String::from_utf8_lossy(&read_file(path, TOML_BYTES_MAX)?).into_owned();
+    let text = read_text(path, TOML_BYTES_MAX)?;
     toml::from_str(&text)
         .map_err(|error| Problem::usage(format!("{}: {}", path.display(), error.to_string().trim_end()), remedy))
 }
@@ -236,7 +238,7 @@ fn create(
         Ok::<Authority, Problem>(Authority {
             who: parse(&format!("who of {role}"), &holder.who)?,
             role: parse("a role", role)?,
-            key: keyfile::read_public(&form.with_file_name("").join(holder.key_of))?,
+            key: keyfile::read_public(&named(&form.with_file_name(""), &holder.key_of))?,
         })
     };
     let authorities = vec![holder(file.parent, "parent")?, holder(file.secretariat, "secretariat")?];
@@ -258,7 +260,7 @@ fn create(
         .say(&format!("wrote {}: send it to all founders, and publish the fingerprint by another way", out.display()));
     screen
         .say("once the ledger runs, register the founders with their keys: plenary network register writes the forms");
-    screen.done(&format!("plenary network join {} --anchor {}    (each founder)", out.display(), invitation.ledger()))
+    screen.done(&format!("plenary network join {} --anchor {}    (each founder)", quoted(out), invitation.ledger()))
 }
 
 /// Reads the requests of those who begin a ledger, and where their nodes are.
@@ -286,7 +288,7 @@ fn check_edited(path: &Path, file: &FoundingForm) -> Result<(), Problem> {
     for (name, example, remedy) in PLACEHOLDERS {
         let found = if name == "origin" { Some(&file.origin) } else { file.notice.as_ref() };
         if found.is_some_and(|found| found == example) {
-            let text = String::from_utf8_lossy(&read_file(path, TOML_BYTES_MAX)?).into_owned();
+            let text = read_text(path, TOML_BYTES_MAX)?;
             let line = text.lines().position(|line| line.trim_start().starts_with(name)).unwrap_or_default();
             let place = format!("{}, line {}", path.display(), line.saturating_add(1));
             return Err(Problem::usage(format!("{place}: {name} is still that of the example"), remedy));
@@ -345,7 +347,8 @@ fn bears(validators: usize) -> String {
 
 /// Checks that a ledger has the published fingerprint, and shows the result.
 fn is_published(invitation: &Invitation, anchor: &str, screen: &mut Screen<'_>) -> Result<bool, Problem> {
-    let (found, anchor): (Digest, Digest) = (invitation.ledger(), parse("the fingerprint", anchor)?);
+    let (found, anchor): (Digest, Digest) =
+        (invitation.ledger(), anchors::spelled(anchor)?.map_or_else(|| parse("the fingerprint", anchor), Ok)?);
     let verdict = if found == anchor {
         "VERIFIED   this is the ledger that was published"
     } else {
@@ -397,7 +400,7 @@ fn join(
         let is_same = read_file(&home.genesis(), BYTES_MAX)? == invitation.line;
         if is_same && invitation.continues.is_some() && !home.data().exists() {
             bring_log(path, home, &invitation.ledger(), screen)?;
-            return screen.done(&format!("plenary start --home {}", home.path().display()));
+            return screen.done(&format!("plenary start --home {}", quoted(home.path())));
         }
         return Err(Problem::FileExists { path: home.genesis() });
     }
@@ -422,7 +425,7 @@ fn join(
     add_nodes(home, invitation, screen)?;
     // Written last: without it a node does not start.
     home.write(&home.genesis(), &invitation.line)?;
-    screen.done(&format!("plenary start --home {}", home.path().display()))
+    screen.done(&format!("plenary start --home {}", quoted(home.path())))
 }
 
 /// Has a node that listens for its own machine alone listen where the invitation says that others call it.
@@ -434,7 +437,7 @@ fn listen_for(home: &Home, invitation: &Invitation, screen: &mut Screen<'_>) -> 
         return Ok(());
     }
     let path = home.path().join(FILE_NAME);
-    let text = fs::read_to_string(&path).map_err(|error| Problem::file(&path, error))?;
+    let text = config::read_text(&path).map_err(|error| Problem::file(&path, error))?;
     let listens = listening(called);
     screen.say(&format!("others call this node at {called}: it will listen on {listens}"));
     Ok(home.write(&path, text.replace(&ALONE.to_string(), &listens.to_string()).as_bytes())?)
@@ -467,7 +470,7 @@ fn add_nodes(home: &Home, invitation: &Invitation, screen: &mut Screen<'_>) -> R
         seats.iter().any(|seat| seat.name.as_str() == node.name && peer_name(&seat.peer).as_ref() == Some(&node.peer))
     };
     let (founders, later): (Vec<&Node>, Vec<&Node>) = others.partition(founds);
-    let mut text = fs::read_to_string(&path).map_err(|error| Problem::file(&path, error))?;
+    let mut text = config::read_text(&path).map_err(|error| Problem::file(&path, error))?;
     let by = |nodes: Vec<&Node>, name: fn(&Node) -> &String| -> BTreeMap<String, SocketAddr> {
         nodes.into_iter().map(|node| (name(node).clone(), node.address)).collect()
     };
@@ -507,8 +510,7 @@ fn invite(
     invitation.write(out)?;
     screen.show(&format!("{}\nfingerprint  {}", out.display(), invitation.ledger()))?;
     screen.json(&json!({ "file": out.display().to_string(), "fingerprint": invitation.ledger().to_string() }))?;
-    screen
-        .next(&format!("plenary network join {}    (at the newcomer, who is then let in by a record)", out.display()));
+    screen.next(&format!("plenary network join {}    (at the newcomer, who is then let in by a record)", quoted(out)));
     Ok(Exit::Done)
 }
 

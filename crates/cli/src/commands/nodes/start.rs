@@ -1,6 +1,6 @@
 //! `plenary start`: runs a node until it is interrupted.
 
-use plenary_node::{Mode, home::Home, log};
+use plenary_node::{Mode, home::Home, log, process};
 use serde_json::json;
 use tokio::{
     runtime,
@@ -60,12 +60,13 @@ pub fn stop_signal() -> Result<impl Future<Output = ()>, Problem> {
     let listen = |kind| signal(kind).map_err(|_| Problem::Defect("the system lets nobody interrupt the program"));
     let mut interrupt = listen(SignalKind::interrupt())?;
     let mut terminate = listen(SignalKind::terminate())?;
-    let mut hangup = listen(SignalKind::hangup())?;
+    // To listen for it would undo `nohup`.
+    let mut hangup = (!process::ignores_hangup()).then(|| listen(SignalKind::hangup())).transpose()?;
     Ok(async move {
         tokio::select! {
             _ = interrupt.recv() => (),
             _ = terminate.recv() => (),
-            _ = hangup.recv() => (),
+            Some(()) = async { hangup.as_mut()?.recv().await } => (),
         }
     })
 }

@@ -36,6 +36,7 @@ pub fn run(args: &StatusArgs, session: &Session<'_>, screen: &mut Screen<'_>) ->
         return watch(session, screen);
     }
     let health = session.remote.ask(async |client| client.health().await)?;
+    screen.say(&format!("asked      {}", session.remote.url()));
     if args.ready {
         screen.show(&checks(&health))?;
         screen.json(&health)?;
@@ -105,7 +106,7 @@ fn describe(status: &NodeStatus, health: &Health, validators: &Validators) -> St
     for check in &health.checks {
         if !check.holds {
             text.push_str(&format!("  FAIL  {}: {}\n", plain(&check.name), plain(&check.words)));
-        } else if doctor::remedy(&check.name).is_some() {
+        } else if doctor::warning(&check.name, &check.words).is_some() {
             text.push_str(&format!("{}: {}\n", plain(&check.name), plain(&check.words)));
         }
     }

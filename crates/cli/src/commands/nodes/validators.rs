@@ -37,12 +37,12 @@ use serde_json::json;
 use crate::{
     args::{ValidatorsVerb, values::parse},
     client::{lookup, session::Session},
-    commands::{nodes::demand, nodes::keys},
+    commands::nodes::{demand, keys},
     exit::Exit,
     files::{read_file, replace},
     problem::Problem,
     screen::Screen,
-    text::table,
+    text::{quoted, table},
 };
 
 /// The largest file that `attend` writes, in bytes.
@@ -280,7 +280,7 @@ fn attend(home: &Home, out: &Path, (session, screen): (&Session<'_>, &mut Screen
     let unpublished = || {
         Problem::not_found(
             format!("{name} has published no keys that are in this home"),
-            format!("plenary validators prepare --home {} makes them", home.path().display()),
+            format!("plenary validators prepare --home {} makes them", quoted(home.path())),
         )
     };
     let published = register.prepared.get(&Text(name.clone())).ok_or_else(unpublished)?;
@@ -303,7 +303,7 @@ fn attend(home: &Home, out: &Path, (session, screen): (&Session<'_>, &mut Screen
     replace(out, text.as_bytes())?;
     screen.show(&out.display().to_string())?;
     screen.json(&json!({ "file": out.display().to_string(), "size": proof.checkpoint.head.size }))?;
-    screen.done(&format!("plenary validators change NAME… --presence {} --out FORM.toml", out.display()))
+    screen.done(&format!("plenary validators change NAME… --presence {} --out FORM.toml", quoted(out)))
 }
 
 /// Writes the form that puts these validators in office.
@@ -362,5 +362,5 @@ fn write_form<T: Serialize>(
     replace(out, form.as_bytes())?;
     screen.show(&out.display().to_string())?;
     screen.json(&json!({ "form": out.display().to_string(), "body": body }))?;
-    screen.done(&format!("plenary record make {record_type} {}", out.display()))
+    screen.done(&format!("plenary record make {record_type} {}", quoted(out)))
 }

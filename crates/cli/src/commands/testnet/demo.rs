@@ -36,6 +36,7 @@ use crate::{
     exit::Exit,
     problem::{Problem, TestnetProblem},
     screen::Screen,
+    text::quoted,
 };
 
 /// What every page and verdict of the demonstration says: what is known, that all else is invented, and that
@@ -68,6 +69,7 @@ pub fn run(args: &DemoArgs, options: &Options, machine: &Machine, screen: &mut S
     let is_new = !home.join("genesis").exists();
     let network = if is_new { found(&home, screen)? } else { Testnet::open(&home)? };
     let _lock = network.lock()?;
+    testnet::note_start(&network, machine, screen);
     let member = |name: &str| network.person(name).map(|key| MemberKey::of(&key));
     let history = history::write(&Facts::read()?, &People(&member))?;
     keep_digest(&home, &history, is_new)?;
@@ -124,8 +126,8 @@ async fn tell(network: &Testnet, screen: &mut Screen<'_>) -> Result<(), Problem>
         ("", format!("plenary participants report{at}")),
         ("a delegate", format!("plenary contribution show DLT-I-020{at}")),
         ("", format!("plenary deliverable show D3.3{at}")),
-        ("an auditor", format!("plenary receipt get {}{at}", file.display())),
-        ("", format!("plenary verify {} --anchor {ledger}", file.display())),
+        ("an auditor", format!("plenary receipt get {}{at}", quoted(&file))),
+        ("", format!("plenary verify {} --anchor {ledger}", quoted(&file))),
     ] {
         screen.say(&format!("  {who:<16}  {command}"));
     }

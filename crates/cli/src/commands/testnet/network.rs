@@ -24,6 +24,7 @@ use plenary_node::{
 use tokio::time::sleep;
 
 use crate::{
+    client::started,
     commands::{
         nodes::{
             founding::{self, Foundation, Request},
@@ -241,12 +242,7 @@ impl Testnet {
 
     /// How a node's process is.
     pub fn process(&self, name: &str) -> Process {
-        let node = self.node(name);
-        let pid = fs::read_to_string(node.path().join("pid")).ok().and_then(|text| text.trim().parse().ok());
-        match pid {
-            Some(pid) if is_this_program(pid, node.path()) => Process::Running(pid),
-            Some(_) | None => Process::Stopped,
-        }
+        started::process(self.node(name).path()).map_or(Process::Stopped, Process::Running)
     }
 
     /// Replaces ports that other programs have taken, if no node runs; gives a message for each.
@@ -358,13 +354,6 @@ fn person(home: &Path, name: &str) -> Result<SigningKey, Problem> {
         keyfile::create(&path, &new_key()?)?;
     }
     Ok(keyfile::read(&path)?)
-}
-
-/// Whether process `pid` runs the node in `home`, and not something else that got its number.
-fn is_this_program(pid: u32, home: &Path) -> bool {
-    let line = fs::read(format!("/proc/{pid}/cmdline")).unwrap_or_default();
-    let home = home.as_os_str().as_encoded_bytes();
-    line.split(|byte| *byte == 0).any(|argument| argument == home)
 }
 
 fn log_of(network: &Testnet, name: &str) -> PathBuf {

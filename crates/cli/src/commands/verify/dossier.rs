@@ -1,6 +1,6 @@
 //! `plenary verify dossier`: checks a dossier with nothing but what the person trusts.
 
-use std::{fs, path::Path};
+use std::path::Path;
 
 use plenary_core::{
     Checkpoint, Digest, Dossier, Genesis, Receipt, archive::ARCHIVE_BYTES_MAX, receipt::RECEIPT_BYTES_MAX,
@@ -13,17 +13,18 @@ use plenary_verifier::{
 use crate::{
     args::VerifyDossier,
     client::{anchors, session::Session},
+    commands::verify::mishap,
     exit::Exit,
-    files::read_file,
+    files::{read_file, read_text},
     problem::Problem,
     screen::Screen,
     submission::document,
+    text::quoted,
 };
 
 /// A checkpoint that somebody has kept: its text, or that of a receipt's proof.
 pub fn read_older(path: &Path) -> Result<Checkpoint, Problem> {
-    let bytes = read_file(path, RECEIPT_BYTES_MAX)?;
-    let text = String::from_utf8(bytes).unwrap_or_default();
+    let text = read_text(path, RECEIPT_BYTES_MAX)?;
     Receipt::parse(&text).map(|receipt| receipt.checkpoint).or_else(|_| Checkpoint::parse(&text)).map_err(|error| {
         let what = format!("{} is no checkpoint: {error}", path.display());
         Problem::usage(what, "give a checkpoint, or the proof of a receipt")
@@ -32,12 +33,7 @@ pub fn read_older(path: &Path) -> Result<Checkpoint, Problem> {
 
 /// Whether a file looks like a dossier, so that it is checked as one.
 pub fn is_one(path: &Path) -> bool {
-    let head = fs::File::open(path).and_then(|file| {
-        let mut head = Vec::new();
-        std::io::Read::read_to_end(&mut std::io::Read::take(file, 512), &mut head)?;
-        Ok(head)
-    });
-    head.is_ok_and(|head| head.starts_with(b"about\0") && head.get(257..262) == Some(b"ustar"))
+    mishap::is_archive_from(path, b"about\0")
 }
 
 /// The anchor for a dossier: what was typed, or else one of the ledgers that the person trusts.
@@ -65,11 +61,14 @@ pub fn verify(
     let since = args.since.as_deref().map(read_older).transpose()?.map(|older| older.to_string());
     let bundle = DossierBundle { dossier: &bytes, files: &files, since: since.as_ref().map(String::as_bytes) };
     let report = check_dossier(&bundle, anchor);
+    let exit = Exit::of_verdict(&report.report.verdict);
+    if let Some(mishap) = mishap::packed(&args.dossier) {
+        return mishap.tell(exit, report.to_json(), screen);
+    }
     screen.json(&report.to_json())?;
     screen.show(&report.to_string())?;
-    let exit = Exit::of_verdict(&report.report.verdict);
     if exit == Exit::Done {
-        screen.next(&format!("tar -xf {}    (each file can be checked by itself)", args.dossier.display()));
+        screen.next(&format!("tar -xf {}    (each file can be checked by itself)", quoted(&args.dossier)));
     }
     Ok(exit)
 }

@@ -1,5 +1,7 @@
 //! The validators of a ledger, epoch by epoch, verified from the genesis line on.
 
+use std::collections::BTreeSet;
+
 use plenary_core::{Checkpoint, Receipt};
 use plenary_verifier::{
     checks::{self, TrustedGenesis},
@@ -72,7 +74,10 @@ impl Epochs {
         let policies = self.term.earlier.iter().chain([&self.term.policy]);
         policies.enumerate().find_map(|(epoch, policy)| {
             let mut head = checkpoint.clone();
-            head.cosignatures.retain(|line| policy.cosigner(&line.name, line.id).is_some());
+            let mut seen = BTreeSet::new();
+            head.cosignatures
+                .retain(|line| policy.cosigner(&line.name, line.id).is_some() && seen.insert(line.name.to_string()));
+            head.cosignatures.truncate(policy.quorum());
             head.verify_validators(policy).ok()?;
             Some((epoch, head))
         })

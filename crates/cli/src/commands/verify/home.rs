@@ -16,7 +16,7 @@ use plenary_procedure::state::IdentityField;
 use plenary_vault::vault::Holding;
 use serde_json::{Value, json};
 
-use crate::{commands::nodes::rebuild, exit::Exit, problem::Problem, screen::Screen};
+use crate::{commands::nodes::rebuild, exit::Exit, problem::Problem, screen::Screen, text::quoted};
 
 /// Names that are shown of each kind; JSON has them all.
 const SHOWN_MAX: usize = 10;
@@ -45,7 +45,7 @@ pub fn run(folder: &Path, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
         "dossiers": dossiers, "entries": store.entries, "ledger": ledger.to_string(), "records": store.records,
         "subjects": store.subjects, "vault": vault.as_ref().map(vault_as_json),
     }))?;
-    screen.done(&format!("plenary start --home {}", folder.display()))
+    screen.done(&format!("plenary start --home {}", quoted(folder)))
 }
 
 fn describe_documents(InspectedDocuments { held, missing, erased, unnamed, begun }: &InspectedDocuments) -> String {

@@ -10,7 +10,7 @@ use plenary_core::Digest;
 use crate::{
     client::machine::Machine,
     commands::verify::{epochs::Epochs, fork::SignedHead, unverified::Unverified},
-    files::{read_file, replace},
+    files::{make_folder, read_file, replace},
     problem::Problem,
     screen::Screen,
 };
@@ -62,7 +62,7 @@ impl KnownHeads {
     pub fn keep(&self, head: &SignedHead, screen: &mut Screen<'_>) -> Result<(), Problem> {
         let Some(path) = self.path() else { return Ok(()) };
         if let Some(folder) = path.parent() {
-            std::fs::create_dir_all(folder).map_err(|error| Problem::file(folder, error))?;
+            make_folder(folder)?;
         }
         replace(&path, head.checkpoint.to_string().as_bytes())?;
         screen.say(&format!("kept       the head of {} entries, for the next time", head.checkpoint.head.size));

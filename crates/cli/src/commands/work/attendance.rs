@@ -5,60 +5,40 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-use plenary_core::{Digest, Name, Salt};
+use plenary_core::{Digest, Salt};
 use plenary_procedure::{
     meeting::{
         attendance::{AttendanceSeal, Counted, ParticipantListReport},
         attendee::{self, Attendee, LISTED_BYTES_MAX, Listed},
     },
     record::RecordType,
-    state::{Category, Counts, Mode},
-    values::{Country, Pid, Text},
+    state::Counts,
+    values::Text,
 };
 use plenary_rpc::answer::Record;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use toml::Table;
 
+use self::rows::Row;
 use crate::{
     args::values::parse,
     client::{lookup, session::Session},
-    commands::work::vault::{fresh_pid, random},
+    commands::work::vault::{self, fresh_pid, random},
     exit::Exit,
     files::{self, write_own},
     forms::commands,
     problem::Problem,
     screen::Screen,
-    text::plain,
+    text::{plain, quoted},
 };
+
+pub mod rows;
 
 /// The name of the list among the files that are written.
 const LIST: &str = "participants.csv";
 
 /// The longest list that is read, in bytes.
 const BYTES_MAX: usize = 8 << 20;
-
-/// A row of the list; there are no other columns, since a list needs no more of anybody.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct Row {
-    /// The pseudonym; drawn if there is none.
-    pub pid: Option<Text<Pid>>,
-    /// For the parent group alone, as is the affiliation.
-    pub name: Option<String>,
-    /// Where they belong, in their words.
-    pub affiliation: Option<String>,
-    /// How they took part.
-    pub mode: Mode,
-    /// What they are to ITU.
-    pub category: Option<Category>,
-    /// Their country.
-    pub country: Option<Text<Country>>,
-    /// The id of their organisation.
-    pub organization: Option<Text<Name>>,
-    /// The salt of the entry; drawn if there is none.
-    pub salt: Option<String>,
-}
 
 /// The list, in which each row has its pid and its salt.
 pub struct List {
@@ -67,21 +47,6 @@ pub struct List {
 }
 
 impl List {
-    /// Reads a table whose columns are separated by commas, semicolons or tabs, as spreadsheets write it.
-    pub fn read(table: &[u8]) -> Result<Self, Problem> {
-        let heading = table.split(|byte| *byte == b'\n').next().unwrap_or_default();
-        let delimiter = [b';', b'\t'].into_iter().find(|byte| heading.contains(byte)).unwrap_or(b',');
-        let mut reader = csv::ReaderBuilder::new().delimiter(delimiter).trim(csv::Trim::All).from_reader(table);
-        let rows: Result<Vec<Row>, csv::Error> = reader.deserialize().collect();
-        Self::of(rows.map_err(|error| {
-            Problem::usage(
-                format!("the list cannot be read: {error}"),
-                "save it as CSV in UTF-8 with the columns mode and, as far as known, \
-                 pid, name, affiliation, category, country, organization",
-            )
-        })?)
-    }
-
     /// Draws the pids and salts that rows do not have.
     pub fn of(mut rows: Vec<Row>) -> Result<Self, Problem> {
         let (mut attendees, mut pids) = (Vec::new(), BTreeSet::new());
@@ -132,22 +97,35 @@ impl List {
 /// Counts a list, and writes the form, the list with its salts, and what proves each entry.
 pub fn count(
     file: &Path,
-    (meeting, out): (Option<&str>, &Path),
+    (meeting, vault, out): (Option<&str>, Option<&Path>, &Path),
     session: &Session<'_>,
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
-    let list = List::read(&files::read_file(file, BYTES_MAX)?)?;
+    let (mut rows, unused) = rows::read(file, &files::read_file(file, BYTES_MAX)?)?;
+    if !unused.is_empty() {
+        screen.say(&format!("not used   these columns, which go nowhere: {}", unused.join(", ")));
+    }
+    let walk_ins = meeting.map(|meeting| walk_ins(meeting, &mut rows, vault, session)).transpose()?.flatten();
+    let list = List::of(rows)?;
     let counts = list.counts(lookup::parameters(session)?.smallest_cell);
     let (root, listed) = list.prove()?;
     let (record_type, mut form) = match meeting {
-        Some(meeting) => (RecordType::ATTENDANCE_SEAL, of_meeting(meeting, &list, session)?),
+        Some(meeting) => (RecordType::ATTENDANCE_SEAL, Table::from_iter([("meeting".to_owned(), meeting.into())])),
         None => (RecordType::PARTICIPANT_LIST_REPORT, of_report(session)?),
     };
     form.insert("root".to_owned(), root.to_string().into());
     form.insert("list".to_owned(), Table::from_iter([("file".to_owned(), LIST.into())]).into());
     let defect = |_| Problem::Defect("a form cannot be written");
     form.insert("counts".to_owned(), toml::Value::try_from(&counts).map_err(defect)?);
-    let form = toml::to_string(&form).map_err(defect)?;
+    form.extend(walk_ins.map(|count| ("walk_ins".to_owned(), count.into())));
+    let mut form = toml::to_string(&form).map_err(defect)?;
+    if meeting.is_some() && walk_ins.is_none() {
+        form.insert_str(0, "# How many had not registered cannot be told from this list: state it.\n# walk_ins = 0\n");
+        screen.say(
+            "warn       it cannot be told who had registered: the list has no pids, and no vault has all their names; \
+             add the column pid, give --vault, or state walk_ins in the form",
+        );
+    }
 
     fs::create_dir_all(out).map_err(|error| Problem::file(out, error))?;
     let path = out.join(format!("{record_type}.toml"));
@@ -167,16 +145,30 @@ pub fn count(
     screen.say(
         "keep the list: it holds the salts. Each participant may have the file PID.attendee, which proves the entry",
     );
-    screen.done(&format!("{} {}", commands::line(record_type), path.display()))
+    screen.done(&format!("{} {}", commands::line(record_type), quoted(&path)))
 }
 
-fn of_meeting(meeting: &str, list: &List, session: &Session<'_>) -> Result<Table, Problem> {
+/// How many of the list had not registered for the meeting, if that can be told.
+///
+/// Where the secretariat has given pids, a row without one is of somebody whom the ledger does not know. A list without
+/// any gets those of the registered from the vault, by their names.
+fn walk_ins(
+    meeting: &str,
+    rows: &mut [Row],
+    vault: Option<&Path>,
+    session: &Session<'_>,
+) -> Result<Option<u32>, Problem> {
     let id = session.id(meeting)?;
     let registered = session.remote.all(async |client, part| client.meeting_participants(&id, part).await)?;
     let registered: BTreeSet<String> = registered.items.into_iter().map(|one| one.participant).collect();
-    let walk_ins = list.attendees.iter().filter(|one| !registered.contains(&one.pid.to_string())).count();
-    let walk_ins = i64::try_from(walk_ins).map_err(|_| Problem::Defect("a list has too many rows"))?;
-    Ok(Table::from_iter([("meeting".to_owned(), meeting.into()), ("walk_ins".to_owned(), walk_ins.into())]))
+    if !registered.is_empty() && rows.iter().all(|row| row.pid.is_none()) {
+        let names = vault::names(&registered, vault, session)?;
+        if !rows::match_names(rows, &names) || names.len() < registered.len() {
+            return Ok(None);
+        }
+    }
+    let is_registered = |row: &&Row| row.pid.as_ref().is_some_and(|pid| registered.contains(&pid.to_string()));
+    Ok(u32::try_from(rows.iter().filter(|row| !is_registered(row)).count()).ok())
 }
 
 fn of_report(session: &Session<'_>) -> Result<Table, Problem> {
@@ -192,7 +184,7 @@ pub fn check(
     session: &Session<'_>,
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
-    let mut listed = Listed::read_line(&files::read_file(file, LISTED_BYTES_MAX)?)?;
+    let mut listed = Listed::read_line(files::read_text(file, LISTED_BYTES_MAX)?.as_bytes())?;
     let (root, next) = match root {
         Some(root) => (parse("--root", root)?, "plenary participants check FILE MEETING".to_owned()),
         None => {
@@ -249,38 +241,4 @@ fn last(path: &str, record_type: RecordType, session: &Session<'_>) -> Result<Op
     let chain = lookup::chain(session, &session.subject(path)?)?;
     let line = chain.iter().rfind(|line| line.record_type == record_type.as_str());
     line.map(|line| lookup::record(session, line.id.0)).transpose()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const SALT: &str = "0101010101010101010101010101010101010101010101010101010101010101";
-
-    #[test]
-    fn a_spreadsheet_s_table_is_read_and_gives_the_same_root_again() {
-        for delimiter in [",", ";", "\t"] {
-            let table = format!(
-                "\u{feff}name,mode,country,pid,salt\n\"Doe, Jane\",remote,CH,00000000000000000000000000000001,{SALT}\n,on-site,,,\n"
-            );
-            let table =
-                if delimiter == "," { table } else { table.replace("Doe, Jane", "Doe").replace(',', delimiter) };
-            let list = List::read(table.as_bytes()).unwrap();
-            assert_eq!(list.attendees[0].salt.to_hex(), SALT);
-            assert_ne!(list.attendees[1].pid, list.attendees[0].pid);
-            let again = List::read(list.to_csv().unwrap().as_bytes()).unwrap();
-            assert_eq!(again.prove().unwrap(), list.prove().unwrap());
-            assert_eq!(again.counts(3).total, 2);
-        }
-    }
-
-    #[test]
-    fn what_is_no_list_is_refused() {
-        let told = |table: &str| List::read(table.as_bytes()).err().unwrap().message();
-        assert!(told("mode,passport\non-site,X\n").contains("passport"), "a list needs no passports");
-        assert!(told("mode\nabroad\n").contains("line: 2"));
-        assert!(told("mode,salt\nremote,01\n").contains("64 hexadecimal digits"));
-        let pid = "0".repeat(32);
-        assert!(told(&format!("mode,pid\nremote,{pid}\nremote,{pid}\n")).contains("twice"));
-    }
 }

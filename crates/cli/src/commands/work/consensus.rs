@@ -28,7 +28,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    submission::{self, Author, FollowUp, document, draft::Draft, identity},
+    submission::{self, Author, FollowUp, document, draft::Draft, identity, review},
 };
 
 /// A deliverable as it stands.
@@ -76,6 +76,9 @@ pub fn object(args: &ObjectArgs, session: &Session<'_>, screen: &mut Screen<'_>)
         remedy: Some(if change.is_some() { Remedy::Change } else { Remedy::NonePossible }),
         change,
     };
+    if args.change.is_none() && !args.no_remedy {
+        review::unsaid("no change would resolve the objection", "--no-remedy or --change FILE", session, screen)?;
+    }
     screen.say(&format!("{} cannot be concluded while the objection is open", args.id));
     let next = FollowUp::then("plenary deliverable withdraw {number}    (yours alone, when you are satisfied)");
     Author::find(Capacity::Participant, session)?.send(RecordType::OBJECTION_RAISE, &body, &next, (session, screen))

@@ -28,8 +28,9 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    submission::{Author, FollowUp, document},
-    text::{Fact, facts, plain},
+    submission::{Author, FollowUp, document, review},
+    text::{Fact, facts, plain, quoted},
+    timezone,
 };
 
 /// Carries out a verb.
@@ -54,7 +55,7 @@ fn submit(args: &SubmitArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> 
     let author = Author::find(Capacity::Participant, session)?;
     let sources = args.source.iter().map(|source| parse("--source", source).map(Text));
     let participant = args.entered.participant.as_deref().map(|pid| parse("--for-participant", pid).map(Text));
-    let received = args.entered.received.as_deref().map(|time| parse("--received", time).map(Text));
+    let received = args.entered.received.as_deref().map(|time| timezone::moment(time).map(Text));
     let body = ContributionSubmit {
         meeting: Text(parse("--meeting", &args.meeting)?),
         title: Text(parse("--title", &args.title)?),
@@ -75,12 +76,16 @@ fn submit(args: &SubmitArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> 
         content: None,
         software_copyright: None,
     };
+    if !args.conditions && !args.acknowledge_copyright {
+        let words = "it may be distributed and used without conditions";
+        review::unsaid(words, "--acknowledge-copyright or --conditions", session, screen)?;
+    }
     author.send(RecordType::CONTRIBUTION_SUBMIT, &body, &after(&args.files), (session, screen))
 }
 
 /// A receipt goes beside the first file; that is what the person checks next.
 fn after(files: &[PathBuf]) -> FollowUp {
-    let next = files.first().map_or_else(String::new, |file| format!("plenary verify {}", file.display()));
+    let next = files.first().map_or_else(String::new, |file| format!("plenary verify {}", quoted(file)));
     FollowUp { document: files.first().cloned(), next }
 }
 
@@ -97,7 +102,7 @@ fn revise(
             .and_then(|current| current.checked_add(1))
             .ok_or(Problem::Defect("a contribution has too many revisions"))?,
         documents: document::read_all(files, session, screen)?,
-        received: received.map(|time| parse("--received", time).map(Text)).transpose()?,
+        received: received.map(|time| timezone::moment(time).map(Text)).transpose()?,
         mail: None,
     };
     author.send(RecordType::CONTRIBUTION_REVISE, &body, &after(files), (session, screen))

@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use plenary_core::Digest;
-use plenary_hygiene::{finding::Finding, report::BYTES_MAX};
+use plenary_hygiene::{
+    finding::{Finding, Kind},
+    report::BYTES_MAX,
+};
 use plenary_procedure::values::Document as File;
 use plenary_rpc::answer::Document;
 use serde_json::{Value, json};
@@ -24,7 +27,7 @@ use crate::{
         hygiene::{examine, kinds},
         transfer::{self, fetch, send},
     },
-    text::{headed, or_dash, plain, table},
+    text::{headed, or_dash, plain, quoted, table},
 };
 
 /// Carries out a verb.
@@ -101,7 +104,7 @@ fn get(digest: &str, out: Option<&Path>, session: &Session<'_>, screen: &mut Scr
     let shown = path.display().to_string();
     screen.show(&format!("written    {shown}: {found}\n"))?;
     screen.json(&json!({ "file": shown, "document": digest.to_string(), "bytes": found.bytes }))?;
-    screen.done(&format!("plenary verify {shown}"))
+    screen.done(&format!("plenary verify {}", quoted(&shown)))
 }
 
 /// Checks files; this needs no node and no key.
@@ -129,7 +132,9 @@ fn show_findings(file: &Path, findings: &[Finding], screen: &mut Screen<'_>) -> 
     if findings.is_empty() {
         return screen.show(&format!("CLEAN      {name}: nothing was found\n"));
     }
-    screen.show(&format!("FOUND      {} in {name}\n", findings.len()))?;
+    let is_unread = findings.iter().all(|finding| finding.kind == Kind::Unread);
+    let word = if is_unread { "NOT READ" } else { "FOUND" };
+    screen.show(&format!("{word:<10} {} in {name}\n", findings.len()))?;
     let rows = findings.iter().map(|one| vec![one.kind.as_str().to_owned(), one.shown.clone(), one.place.clone()]);
     screen.show(&table(&["what", "begins", "where"], rows))?;
     for kind in kinds(findings) {

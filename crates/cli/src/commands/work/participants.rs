@@ -39,8 +39,8 @@ pub fn run(verb: &ParticipantsVerb, session: &Session<'_>, screen: &mut Screen<'
         }
         ParticipantsVerb::Show { id } => listing::show::<Participant>(id, session, screen),
         ParticipantsVerb::Report => report(session, screen),
-        ParticipantsVerb::Count { file, meeting, out } => {
-            attendance::count(file, (meeting.as_deref(), out), session, screen)
+        ParticipantsVerb::Count { file, meeting, vault, out } => {
+            attendance::count(file, (meeting.as_deref(), vault.as_deref(), out), session, screen)
         }
         ParticipantsVerb::Check { file, meeting, root } => {
             attendance::check(file, (meeting.as_deref(), root.as_deref()), session, screen)

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use plenary_core::{
-    RecordError, Signer,
+    Signer,
     record::{FILE_BYTES_MAX, NAMESPACE},
     signature::ARMOUR_BYTES_MAX,
 };
@@ -16,8 +16,8 @@ use crate::{
     files, forms,
     problem::Problem,
     screen::{Screen, record},
-    submission::{self, FollowUp, partial_record::PartialRecord},
-    text::plain,
+    submission::{self, FollowUp, partial_record::PartialRecord, receipt_folder::ReceiptFolder},
+    text::{plain, quoted},
 };
 
 /// Carries out a verb.
@@ -34,7 +34,7 @@ pub fn run(verb: &RecordVerb, session: &Session<'_>, screen: &mut Screen<'_>) ->
 }
 
 fn read(file: &Path) -> Result<PartialRecord, Problem> {
-    PartialRecord::parse(&files::read_file(file, FILE_BYTES_MAX)?)
+    PartialRecord::parse(files::read_text(file, FILE_BYTES_MAX)?.as_bytes())
 }
 
 fn sign(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
@@ -44,7 +44,7 @@ fn sign(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<E
     anchors::admit(partial.record().ledger, session.machine)?;
     screen.say(&describe(&partial));
     if session.settings.is_dry_run {
-        return submission::show_dry_run(screen, &partial, "nothing was signed (dry run)");
+        return submission::show_dry_run(session, screen, &partial, "nothing was signed (dry run)");
     }
     submission::sign(session, screen, &session.key()?, &mut partial)?;
     submission::pass_on(screen, &partial, file)
@@ -74,21 +74,18 @@ fn print(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<
     screen.done(&format!("plenary record attach {name} {name}.line.sig    (once it is signed)"))
 }
 
-/// A path as a shell reads it.
-fn quoted(path: &Path) -> String {
-    let text = plain(&path.display().to_string());
-    let is_word = |character: char| character.is_ascii_alphanumeric() || "-_./".contains(character);
-    if text.chars().all(is_word) { text } else { format!("'{}'", text.replace('\'', "'\\''")) }
-}
-
 fn attach(file: &Path, signature: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let mut partial = read(file)?;
     check_time(&partial, session)?;
-    let armour =
-        String::from_utf8(files::read_file(signature, ARMOUR_BYTES_MAX)?).map_err(|_| RecordError::Trailing)?;
+    let armour = files::read_text(signature, ARMOUR_BYTES_MAX)?;
     if session.settings.is_dry_run {
         partial.add(armour)?;
-        return submission::show_dry_run(screen, &partial, "the signature is right; nothing was written (dry run)");
+        return submission::show_dry_run(
+            session,
+            screen,
+            &partial,
+            "the signature is right; nothing was written (dry run)",
+        );
     }
     partial.add(armour)?;
     submission::pass_on(screen, &partial, file)
@@ -99,10 +96,13 @@ fn submit(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result
     check_time(&partial, session)?;
     let record = partial.complete()?;
     if session.settings.is_dry_run {
-        return submission::show_dry_run(screen, &partial, "nothing was sent (dry run)");
+        return submission::show_dry_run(session, screen, &partial, "nothing was sent (dry run)");
     }
-    let document = Some(file.to_path_buf());
-    let next = format!("plenary verify receipt {}.receipt", file.display());
+    // A record that is sent again out of the folder for its receipt gets that receipt there.
+    let folder = file.parent().filter(|folder| folder.is_dir() && file.ends_with("record"));
+    let document = folder.unwrap_or(file);
+    let next = format!("plenary verify receipt {}", quoted(ReceiptFolder::beside(document).path()));
+    let document = Some(document.to_path_buf());
     submission::submit(session, screen, &record, &FollowUp { document, next })
 }
 

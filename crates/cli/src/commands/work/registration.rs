@@ -14,6 +14,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::{Author, FollowUp},
+    timezone,
 };
 
 /// Registers for a meeting.
@@ -25,7 +26,7 @@ pub fn run(args: &RegisterArgs, session: &Session<'_>, screen: &mut Screen<'_>) 
         mode: if args.mode == "onsite" { Mode::OnSite } else { Mode::Remote },
         instead_of: None,
         participant: participant.as_deref().map(|pid| parse("--for-participant", pid).map(Text)).transpose()?,
-        received: received.as_deref().map(|time| parse("--received", time).map(Text)).transpose()?,
+        received: received.as_deref().map(|time| timezone::moment(time).map(Text)).transpose()?,
     };
     let follow_up = FollowUp::then(format!("plenary meeting show {}", body.meeting));
     author.send(RecordType::MEETING_REGISTER, &body, &follow_up, (session, screen))

@@ -89,6 +89,27 @@ impl Commitments {
     }
 }
 
+/// The names of these participants, as far as the vault in `folder`, or the person's own, holds them.
+pub fn names(
+    pids: &BTreeSet<String>,
+    folder: Option<&Path>,
+    session: &Session<'_>,
+) -> Result<Vec<(Pid, String)>, Problem> {
+    let own = session.machine.data().ok().map(|data| data.join("vault")).filter(|own| own.is_dir());
+    let Some(folder) = folder.or(own.as_deref()) else { return Ok(Vec::new()) };
+    if !folder.is_dir() {
+        return Err(Problem::FileMissing { path: folder.to_path_buf() });
+    }
+    let (vault, mut names) = (Vault::open(folder)?, Vec::new());
+    for pid in pids {
+        let known = Commitments::ask(pid, session)?;
+        // A name that is erased, or was never here, leaves its bearer unmatched, and that is said.
+        let held = vault.disclose(&known.person(), &[IdentityField::Name]).unwrap_or_default();
+        names.extend(held.iter().map(|name| (known.pid.clone(), name.value().to_owned())));
+    }
+    Ok(names)
+}
+
 /// Draws salts, writes what opens the commitments, and prints those for the form of `participant enroll`.
 fn draw(
     file: &Path,
@@ -96,8 +117,10 @@ fn draw(
     out: &Path,
     (session, screen): (&Session<'_>, &mut Screen<'_>),
 ) -> Result<Exit, Problem> {
-    let text = files::read_file(file, IDENTITY_BYTES_MAX)?;
-    let identity: BTreeMap<String, String> = toml::from_str(&String::from_utf8_lossy(&text)).map_err(|_| {
+    let text = files::read_text(file, IDENTITY_BYTES_MAX)?;
+    let mut identity: BTreeMap<String, String> = toml::from_str(&text).unwrap_or_default();
+    identity.retain(|_, value| !value.trim().is_empty());
+    let identity = Some(identity).filter(|identity| !identity.is_empty()).ok_or_else(|| {
         let shown = file.display();
         Problem::usage(
             format!("{shown} is no identity"),
@@ -144,12 +167,14 @@ pub fn fresh_pid() -> Result<Pid, Problem> {
 /// Writes a disclosure that only its owner can read; nothing is replaced.
 fn write_disclosure(folder: &Path, disclosure: &Disclosure) -> Result<PathBuf, Problem> {
     let path = folder.join(format!("{}.{}.disclosure", disclosure.pid(), disclosure.field()));
+    files::make_folder(folder)?;
     write_own(&path, &disclosure.to_line().map_err(VaultError::Commitment)?)?;
     Ok(path)
 }
 
 fn read_disclosure(path: &Path) -> Result<Disclosure, Problem> {
-    Ok(Disclosure::read_line(&files::read_file(path, DISCLOSURE_BYTES_MAX)?).map_err(VaultError::Commitment)?)
+    Ok(Disclosure::read_line(files::read_text(path, DISCLOSURE_BYTES_MAX)?.as_bytes())
+        .map_err(VaultError::Commitment)?)
 }
 
 fn import(

@@ -20,11 +20,17 @@ use super::Checked;
 use crate::{exit::Exit, problem::Problem, screen::Screen};
 
 /// Writes the file.
-pub fn write(checked: &Checked, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
+///
+/// OpenSSH before 9.1 refuses a time that says it is UTC, and every version takes one that does not for local time.
+pub fn write(checked: &Checked, is_for_old: bool, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let lines = lines(checked);
-    screen.file("allowed_signers", &lines.concat())?;
+    let text = if is_for_old { lines.concat().replace("Z\"", "\"") } else { lines.concat() };
+    screen.file("allowed_signers", &text)?;
+    if !is_for_old {
+        screen.say("its times need OpenSSH 9.1; for 8.7 to 9.0 give --old-openssh");
+    }
     screen.say(&format!("signers    {} keys", lines.len()));
-    screen.done("ssh-keygen -Y verify -f FILE -I WHO -n plenary-record -O verify-time=TIME -s SIGNATURE < LINE")
+    screen.done("TZ=UTC ssh-keygen -Y verify -f FILE -I WHO -n plenary-record -O verify-time=TIME -s SIGNATURE < LINE")
 }
 
 fn lines(checked: &Checked) -> Vec<String> {

@@ -20,7 +20,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    text::plain,
+    text::{plain, quoted},
 };
 
 /// What the person gives it: the new name of the log, and a notice.
@@ -58,7 +58,7 @@ pub(super) fn run(
          4. members trust the new fingerprint, and send again what had no receipt",
         home.path().display()
     ));
-    screen.done(&format!("plenary network join {folder} --anchor {ledger}    (each validator)"))
+    screen.done(&format!("plenary network join {} --anchor {ledger}    (each validator)", quoted(folder.to_string())))
 }
 
 fn prepare(

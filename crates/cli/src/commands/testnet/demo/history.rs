@@ -16,9 +16,9 @@ use super::{
     synthetic::{self, Synthetic, SyntheticRecord},
 };
 use crate::{
-    commands::work::attendance::{List, Row},
-    forms::timezone,
+    commands::work::attendance::{List, rows::Row},
     problem::Problem,
+    timezone,
 };
 
 /// A record that is to be signed: when, of which type, by whom, saying what.

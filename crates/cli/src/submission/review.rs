@@ -1,0 +1,157 @@
+//! A last look at a record before it is signed: what the rules will find, and what its signer may not mean.
+
+use std::collections::BTreeSet;
+
+use plenary_core::{MemberKey, Moment, Record};
+use plenary_hygiene::check::check_words;
+use plenary_procedure::{
+    record::RecordType,
+    values::{Change, Offset, Spelled as _, Text, Title, Zone},
+};
+use plenary_rpc::{
+    answer::{Preview, RefusalLine},
+    client::ClientError,
+};
+use serde_json::Value;
+
+use crate::{
+    client::session::Session,
+    problem::Problem,
+    screen::{Screen, findings},
+    submission::partial_record::PartialRecord,
+    timezone,
+};
+
+/// The reasons for which a signature is lost labour.
+const WRONG_KEY: [&str; 3] = ["unknown_key", "key_replaced", "key_revoked"];
+
+/// How long before its end the secretariat hears that a table of offsets runs out, in milliseconds.
+const RENEWAL_MS: u64 = 90 * 24 * 60 * 60 * 1_000;
+
+/// What is known of a record before it is signed.
+pub struct Review {
+    /// What the node says; none where it is older than that, is of another ledger, or cannot be asked.
+    pub preview: Option<Preview>,
+    /// What its signer may not mean.
+    pub doubts: Vec<String>,
+    /// What is worth knowing, and changes nothing of this record.
+    pub notes: Vec<String>,
+}
+
+impl Review {
+    /// Looks at a record whose next signature is by `key`.
+    pub fn of(partial: &PartialRecord, key: Option<&MemberKey>, session: &Session<'_>) -> Self {
+        let record = partial.record();
+        let next = record.signers.iter().position(|signer| Some(signer) == partial.next_signer());
+        // A record that goes from hand to hand is signed without a network as well, and is shown to no other ledger.
+        let is_its = session.genesis().is_ok_and(|genesis| genesis.ledger.0 == record.ledger);
+        let line = str::from_utf8(partial.line()).ok().filter(|_| is_its);
+        let preview =
+            line.and_then(|line| session.remote.ask(async |client| client.preview(line, next.zip(key)).await).ok());
+        let mut texts = Vec::new();
+        record.body.iter().for_each(|(field, value)| gather(field, value, &mut texts));
+        let (mut doubts, mut notes) = (personal_data(record, &texts), Vec::new());
+        if let Some(preview) = &preview {
+            // New keys are confirmed by saying the same again.
+            let same = preview.same.as_ref().filter(|_| record.record_type != RecordType::KEY_REPLACE.as_str());
+            doubts.extend(same.map(|same| {
+                let name = same.number.clone().unwrap_or_else(|| same.id.to_string());
+                format!("the same was recorded at {} as {name}; this would be a second one", same.time)
+            }));
+            if let Some(zone) = zone_of(preview).filter(|_| record.record_type != RecordType::ZONE_RENEW.as_str()) {
+                doubts.extend(wrong_days(&zone, record, &texts));
+                notes.extend(renewal(&zone, record));
+            }
+        }
+        Self { preview, doubts, notes }
+    }
+
+    /// Refuses a key that the ledger will refuse, before others sign after it.
+    pub fn check_key(&self) -> Result<(), Problem> {
+        match self.preview.as_ref().and_then(|preview| preview.refusal.clone()) {
+            Some(RefusalLine { code, data }) if WRONG_KEY.contains(&data.reason.as_str()) => {
+                Err(ClientError::Refused { code, data: Box::new(data) }.into())
+            }
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    /// What the rules would say, in lines.
+    pub fn outlook(&self) -> String {
+        match &self.preview {
+            None => "no node of this ledger has said what the rules would find\n".to_owned(),
+            Some(Preview { refusal: Some(RefusalLine { data, .. }), .. }) => {
+                format!("it would be REFUSED: {}\n  do: {}\n", data.message, data.remedy)
+            }
+            Some(preview) => format!("it would be recorded\n{}", findings::describe(&preview.findings)),
+        }
+    }
+}
+
+/// Asks about a statement that a record must hold and that none of `flags` has made.
+pub fn unsaid(statement: &str, flags: &str, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<(), Problem> {
+    let doubt = [format!("this says in your name that {statement}; {flags} states what you mean")];
+    if session.settings.is_dry_run {
+        screen.warn(&doubt);
+        return Ok(());
+    }
+    screen.ask_back(&doubt)
+}
+
+/// Every text in a value, with the name of its field.
+fn gather<'a>(field: &'a str, value: &'a Value, texts: &mut Vec<(&'a str, &'a str)>) {
+    match value {
+        Value::String(text) => texts.push((field, text)),
+        Value::Array(items) => items.iter().for_each(|item| gather(field, item, texts)),
+        Value::Object(_) if field == "zone" => {}
+        Value::Object(fields) => fields.iter().for_each(|(field, value)| gather(field, value, texts)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}
+
+/// A file can be redacted; the words of a record cannot.
+fn personal_data(record: &Record, texts: &[(&str, &str)]) -> Vec<String> {
+    // Keys and policies are nobody's words, and the number of a patent looks like that of a passport.
+    let is_words =
+        |field| !["key", "spare", "number"].contains(field) && !record.record_type.starts_with("validators.");
+    let found = texts.iter().filter(|(field, _)| is_words(field)).flat_map(|(field, text)| check_words(field, text));
+    found
+        .map(|it| {
+            format!(
+                "the field {} seems to hold personal data ({}), and can never be erased",
+                it.place,
+                it.kind.as_str()
+            )
+        })
+        .collect()
+}
+
+fn zone_of(preview: &Preview) -> Option<Zone> {
+    let change = |(from, offset): (&String, &String)| {
+        Some(Change { from: Text(Moment::parse(from)?), offset: Text(Offset::read(offset)?) })
+    };
+    let offsets = preview.offsets.iter().map(change).collect::<Option<_>>()?;
+    Some(Zone { name: Text(Title::parse(preview.zone.as_deref()?)?), offsets })
+}
+
+/// The record's moments that the ledger's table puts on another day than the clocks do.
+fn wrong_days(zone: &Zone, record: &Record, texts: &[(&str, &str)]) -> Vec<String> {
+    // A deadline's instant follows from a table of its own.
+    let stated = texts.iter().filter(|(field, _)| *field != "instant").filter_map(|(_, text)| Moment::parse(text));
+    let moments: BTreeSet<Moment> = stated.chain([record.at, record.signed]).collect();
+    let wrong = |moment| {
+        let (local, counted) = (timezone::local(zone.name.0.as_str(), moment)?, zone.date(moment)?.to_string());
+        let words =
+            format!("{local} in {} will count as {counted}: the group's table of offsets is out of date", zone.name);
+        (!local.starts_with(&counted)).then_some(words)
+    };
+    moments.into_iter().filter_map(wrong).collect()
+}
+
+fn renewal(zone: &Zone, record: &Record) -> Option<String> {
+    let end = timezone::departs(zone, record.signed).filter(|end| *end < record.signed.plus_ms(RENEWAL_MS))?;
+    let is_secretariat = record.signers.iter().any(|signer| signer.role.as_str() == "secretariat");
+    is_secretariat.then(|| {
+        format!("the group's table of offsets is wrong from {end} on; from edition 2 of the rules on, plenary zone renew adds to it")
+    })
+}
