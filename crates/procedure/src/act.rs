@@ -12,9 +12,9 @@ use serde_json::Value;
 use crate::{
     act::context::{Applied, Context},
     record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, misstated},
-    rules::rule::Rule,
-    state::{Contribution, Group, Noun, Parameters, Participant, Ruleset, Standing, SubjectState},
-    values::{Document, Label, Number, PACKAGE_MAX, Pid, document::manifest},
+    rules::{self, citation::Citations, rule::Rule},
+    state::{Annex, Contribution, Group, Noun, Parameters, Participant, Ruleset, Standing, SubjectState},
+    values::{Document, Edition, Label, Number, PACKAGE_MAX, Pid, document::manifest},
 };
 
 pub(crate) mod clock;
@@ -86,6 +86,8 @@ pub(crate) struct Act<'a> {
     source: &'a mut (dyn Source + 'a),
     signatories: Vec<Signatory>,
     group: Option<Group>,
+    /// Where the clauses of its findings come from.
+    pub(crate) citations: Citations,
     known: BTreeMap<Subject, Option<SubjectState>>,
     changed: BTreeSet<Subject>,
     findings: Vec<FindingLine>,
@@ -122,6 +124,7 @@ impl<'a> Act<'a> {
             source,
             signatories,
             group: None,
+            citations: if context.edition == Edition::One { Citations::First } else { Citations::Ledger },
             known: BTreeMap::new(),
             changed: BTreeSet::new(),
             findings: Vec::new(),
@@ -166,6 +169,11 @@ impl<'a> Act<'a> {
 
     pub(crate) const fn context(&self) -> &'a Context {
         self.context
+    }
+
+    /// Whether this edition of the rules judges the record, or a later one.
+    pub(crate) fn since(&self, edition: Edition) -> bool {
+        edition <= self.context.edition
     }
 
     pub(crate) fn body<T: DeserializeOwned>(&self) -> Result<T, Stop> {
@@ -220,6 +228,11 @@ impl<'a> Act<'a> {
 
     pub(crate) fn parameters(&mut self) -> Result<Parameters, Stop> {
         Ok(self.require::<Ruleset>(&self.subject("ruleset")?)?.parameters)
+    }
+
+    /// The annex of the group's rule set; an empty one where there is none.
+    pub(crate) fn annex(&mut self) -> Result<Annex, Stop> {
+        Ok(self.load(&self.subject(Annex::PATH)?)?.unwrap_or_default())
     }
 
     /// A subject of the record's group.
@@ -362,7 +375,25 @@ impl<'a> Act<'a> {
         if contribution.standing == Standing::Withdrawn {
             return Err(contribution.step(number).into());
         }
-        Ok(contribution)
+        let placed = self.placed(contribution.clone())?;
+        if (&placed.meeting, placed.standing) != (&contribution.meeting, contribution.standing) {
+            let result = if placed.standing == Standing::Late { Finding::Broken } else { Finding::Met };
+            let facts = [("received", placed.received.to_string().into()), ("stood", contribution.words().into())];
+            self.find(&rules::R51, result, facts);
+        }
+        if placed.meeting != contribution.meeting {
+            self.add_fact("carried_to", placed.meeting.to_string().into());
+            self.join(self.meeting_subject(&placed.meeting.0)?)?;
+        }
+        Ok(placed)
+    }
+
+    /// A contribution as it stands after what became of its meeting.
+    pub(crate) fn placed(&mut self, contribution: Contribution) -> Result<Contribution, Stop> {
+        if !self.since(Edition::Two) {
+            return Ok(contribution);
+        }
+        contribution.placed(self.time(), &mut |path| self.state(&self.subject(path)?))
     }
 
     /// The contribution `number`, of which no meeting must have disposed.
@@ -410,7 +441,12 @@ impl<'a> Act<'a> {
 
     pub(crate) fn find<const N: usize>(&mut self, rule: &'static Rule, result: Finding, facts: [(&str, Value); N]) {
         let facts: Object = facts.into_iter().map(|(name, fact)| (name.to_owned(), fact)).collect();
-        self.findings.push(FindingLine { rule: rule.id.to_owned(), clause: rule.cite(), result, facts });
+        self.findings.push(FindingLine {
+            rule: rule.id.to_owned(),
+            clause: self.citations.cite(rule).0,
+            result,
+            facts,
+        });
     }
 
     /// Adds a fact to the last finding.

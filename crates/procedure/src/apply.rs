@@ -7,8 +7,9 @@ use crate::{
     act::{
         Act, Signed, Source, Stop,
         context::{Applied, Context},
+        definition::Apply,
     },
-    group::{ending, offsets},
+    group::{annex, ending, offsets},
     meeting::lifetime,
     record::{Capacity, Reach, RecordRefusal, Refusal},
     rules, signing,
@@ -107,16 +108,26 @@ fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source
         .ok_or_else(|| Stop::from(RecordRefusal::UnknownType(record.record_type.clone())))?;
     let mut act = Act::new(signed, (definition.record_type, types::type_of), context, source)?;
     enter_group(&mut act)?;
-    signing::check(&mut act)?;
-    ending::check(&mut act)?;
-    // In a closed group nobody works any more: who is appointed then answers for people's data.
-    if !ending::is_closed(&mut act)? {
-        lifetime::check_lifetime(&mut act)?;
+    annex::cite(&mut act)?;
+    match judge(&mut act, definition.apply) {
+        Ok(()) => Ok(act.finish()),
+        Err(Stop::Refused(refusal)) => Err(refusal.cited(&act.citations).into()),
+        Err(Stop::View) => Err(Stop::View),
     }
-    (definition.apply)(&mut act)?;
-    find_parent(&mut act);
-    offsets::find_end(&mut act);
-    Ok(act.finish())
+}
+
+/// The rules of every record, around those of its type.
+fn judge(act: &mut Act<'_>, apply: Apply) -> Result<(), Stop> {
+    signing::check(act)?;
+    ending::check(act)?;
+    // In a closed group nobody works any more: who is appointed then answers for people's data.
+    if !ending::is_closed(act)? {
+        lifetime::check_lifetime(act)?;
+    }
+    apply(act)?;
+    find_parent(act);
+    offsets::find_end(act);
+    Ok(())
 }
 
 /// Rule L02.

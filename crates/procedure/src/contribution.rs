@@ -18,7 +18,7 @@ use crate::{
     record::{Capacity, MeetingRefusal, RecordRefusal, Refusal, misstated},
     rules,
     state::{Contribution, ContributionRegister, Deliverable, Standing, Visibility, Word},
-    values::{Document, Label, Number, Pid, Text, Title},
+    values::{Document, Edition, Label, Number, Pid, Text, Title},
 };
 
 pub mod confirmation;
@@ -210,7 +210,8 @@ pub(crate) fn check_mail(act: &Act<'_>, mail: Option<&Text<Digest>>) -> Result<(
 }
 
 fn check_sources(act: &mut Act<'_>, sources: &[Text<Name>]) -> Result<(), Stop> {
-    if Contribution::SOURCES_MAX < sources.len() {
+    let is_twice = act.since(Edition::Two) && BTreeSet::from_iter(sources).len() < sources.len();
+    if is_twice || Contribution::SOURCES_MAX < sources.len() {
         return Err(RecordRefusal::List { field: "sources" }.into());
     }
     for source in sources {
@@ -244,7 +245,10 @@ fn find_form(act: &mut Act<'_>, body: &ContributionSubmit) -> Result<(), Stop> {
 /// Rule R52.
 pub(crate) fn find_language(act: &mut Act<'_>, language: &Text<Title>) -> Result<(), Stop> {
     let working_language = act.parameters()?.language;
-    let result = if working_language == *language { Finding::Met } else { Finding::Broken };
+    // `en-GB` is English too.
+    let primary = |tag: &Text<Title>| tag.to_string().split(['-', '_']).next().map(str::to_ascii_lowercase);
+    let is_alike = act.since(Edition::Two) && primary(&working_language) == primary(language);
+    let result = if is_alike || working_language == *language { Finding::Met } else { Finding::Broken };
     act.find(
         &rules::R52,
         result,

@@ -32,6 +32,7 @@ pub mod publication;
 pub mod reopening;
 pub mod scope;
 pub mod suspension;
+pub mod task;
 
 record_types! {
     /// Adopts a work item and gives it its number.

@@ -5,3 +5,4 @@ pub mod edition;
 pub mod holding;
 pub mod paper;
 pub mod redaction;
+pub mod sharing;

@@ -17,6 +17,7 @@ use crate::{
         people::Organization,
     },
     values::{
+        Edition,
         document::Document,
         fields::in_order,
         text::{Label, Text, Title},
@@ -24,9 +25,11 @@ use crate::{
     },
 };
 
+pub mod annex;
 pub mod circular;
 pub mod ending;
 pub mod offsets;
+pub mod relation;
 pub mod ruleset;
 pub mod terms;
 pub mod working_group;
@@ -207,7 +210,8 @@ pub(crate) fn extend(act: &mut Act<'_>) -> Result<(), Stop> {
 fn find_evidence(act: &mut Act<'_>, decision: &ParentDecision) {
     let (result, document) = match &decision.document {
         Some(document) => (Finding::Met, document.digest.to_string()),
-        None => (Finding::Broken, "none named".to_owned()),
+        // No clause asks for it, so the group has departed from nothing.
+        None => (if act.since(Edition::Two) { Finding::Noted } else { Finding::Broken }, "none named".to_owned()),
     };
     act.find(&rules::R93, result, [("document", document.into())]);
 }

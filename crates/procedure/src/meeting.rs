@@ -29,6 +29,7 @@ pub mod first_meeting;
 pub mod lateness;
 pub mod lifetime;
 pub mod minutes;
+pub mod plan;
 pub mod registration;
 pub mod report;
 
@@ -133,7 +134,8 @@ pub(crate) fn announce(act: &mut Act<'_>) -> Result<(), Stop> {
     check_dates(&meeting)?;
     find_notice(act, &meeting)?;
     find_contribution_days(act, &meeting)?;
-    if meeting.kind == MeetingKind::FaceToFace {
+    plan::find_planned(act, &meeting)?;
+    if first_meeting::may_be(act, &meeting) {
         first_meeting::announced(act, &body.meeting, meeting.starts.date)?;
     }
     lifetime::find_lifetime(act, meeting.ends.0)?;

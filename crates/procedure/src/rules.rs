@@ -5,6 +5,7 @@
 
 use crate::rules::rule::{Rule, Waiver};
 
+pub mod citation;
 pub mod rule;
 
 /// Makes the rules, and the list of them all, out of one table, a row each:
@@ -13,12 +14,13 @@ pub mod rule;
 /// ID = "What it says." from "the clause" "its edition", analogy, waived_by(Whom);
 /// ```
 ///
-/// A rule of the ledger's own comes from no clause. After the commas stand the methods of `Rule` that make it differ.
+/// A rule of the ledger's own comes from no clause. `first "…"` is what edition 1 cites for it, where that is another.
+/// After the commas stand the methods of `Rule` that make it differ.
 macro_rules! rules {
-    ($($(#[$doc:meta])* $id:ident = $says:literal $(from $clause:literal $edition:literal)?
+    ($($(#[$doc:meta])* $id:ident = $says:literal $(from $clause:literal $edition:literal)? $(first $first:literal)?
         $(, $differs:ident $(($by:ident))?)*;)+) => {
         $($(#[$doc])* pub const $id: Rule = Rule::ledger(stringify!($id), $says)
-            $(.from($clause, $edition))? $(.$differs($(Waiver::$by)?))*;)+
+            $(.from($clause, $edition))? $(.first($first))? $(.$differs($(Waiver::$by)?))*;)+
 
         /// Every rule, in the order of ids.
         pub const RULES: &[&Rule] = &[$(&$id),+];
@@ -68,30 +70,30 @@ rules! {
     L20 = "From edition 2 on, the secretariat corrects typing errors in a title or in an organisation's name: three characters, or a quarter of them.";
 
     /// Group ids are unique.
-    R01 = "A group is established once." from "circular 1" "2017";
+    R01 = "A group is established once." first "circular 1 (2017)";
     /// The parent group acts for itself.
-    R02 = "What the parent group decides, the parent group signs." from "ToR 2.4" "2017";
+    R02 = "What the parent group decides, the parent group signs." first "ToR 2.4 (2017)";
     /// A circular follows the decision.
-    R03 = "A circular announces what the parent group has decided." from "circular 1" "2017", flag;
+    R03 = "A circular announces what the parent group has decided." from "ToR 2.15" "2017" first "circular 1 (2017)", flag;
     /// Terms are amended by a decision.
     R04 = "The parent group amends the terms by a rule set that supersedes the one before; a call opened under that one is not determined under the new."
-        from "ToR 2.4" "2017";
+        first "ToR 2.4 (2017)";
     /// Extension in time.
-    R05 = "An extension is decided while the group lives." from "ToR 2.16" "2017", flag;
+    R05 = "An extension is decided while the group lives." first "ToR 2.16 (2017)", flag;
     /// No call is left open.
     R06 = "A group concludes when no deliverable is in a call, names what it leaves unfinished, and opens no call after.";
     /// The group lives.
     R07 = "The group works within its lifetime, counted in months from its first meeting."
-        from "ToR 2.16" "2017", waived_by(Parent);
+        from "ToR 2.16" "2017", stated, waived_by(Parent);
     /// Milestones.
-    R08 = "The first meeting takes place by the milestone of the terms." from "ToR 2.16" "2017", flag;
+    R08 = "The first meeting takes place by the milestone of the terms." from "ToR 2.16" "2017", stated, flag;
     /// The parent can extend in time.
-    R09 = "The parent group, which alone extends the lifetime, meets before it ends." from "ToR 2.16" "2017", flag;
+    R09 = "The parent group, which alone extends the lifetime, meets before it ends." first "ToR 2.16 (2017)", flag;
     /// The chair comes from the parent.
     R10 = "The parent group appoints the chair." from "circular 4" "2017";
     /// Vice-chairs come from the group.
     R11 = "Vice-chairs are appointed by whom the terms name; members or not makes no difference."
-        from "circular 4" "2017", waived_by(Parent);
+        from "circular 4" "2017", stated, waived_by(Parent);
     /// Who may act as chair.
     R12 = "A vice-chair acts for the chair, until a stated day."
         from "Resolution 1, 3.3" "Hammamet 2016", analogy, flag;
@@ -102,29 +104,31 @@ rules! {
         from "W3C Process, conflict of interest" "2026", analogy, flag;
     /// Interests are declared.
     R16 = "Who has an interest in a matter declares it, and does not decide on it."
-        from "W3C Process, conflict of interest" "2026", analogy;
+        first "W3C Process, conflict of interest (2026), by analogy";
     /// Co-chairs.
     R17 = "Co-chairs sign as the rule set says: any of them, or all who are in office.";
     /// No personal data.
-    R20 = "No personal data enters the ledger: fields that are not listed are refused." from "Annex 2" "2017";
+    R20 = "No personal data enters the ledger: fields that are not listed are refused." first "Annex 2 (2017)";
     /// Participants come from member countries.
-    R21 = "The secretariat attests that a participant's country is a member of ITU." from "circular 5" "2017";
+    R21 = "A participant is from a country that is a member of ITU." from "circular 5" "2017";
     /// Revocation does not reach back.
     R22 = "A key signs until it is replaced or revoked; what it signed before stays signed.";
     /// Registration in time.
-    R23 = "Participants register the stated days before the meeting." from "circular 10" "2017", flag;
+    R23 = "Participants register the stated days before the meeting." from "circular 10" "2017", stated, flag;
     /// Attendance adds up.
     R24 = "A participant list's counts add up, and none is so small that it points at somebody.";
     /// Claims of attendance.
     R25 = "Attendance is claimed from the opening of the meeting until it is over and its report approved, self-attested.";
     /// People's data can be corrected and erased.
     R27 = "Identity can be corrected and erased; the records of that name a pid and classes, and what was erased does not come back.";
+    /// Leaving.
+    R28 = "From edition 2 on, whoever leaves the group holds no role and does no work in it until they return; what they did stays.";
     /// Notice of meetings.
     R30 = "A meeting is announced the stated days before it starts."
-        from "ToR 2.9" "2017", waived_by(ChairAndSecretariat);
+        from "ToR 2.9" "2017", stated, waived_by(ChairAndSecretariat);
     /// The terms' days for contributions.
     R31 = "Contributions are due the stated calendar days before the meeting takes place."
-        from "ToR 2.10" "2017", waived_by(ChairAndSecretariat);
+        from "ToR 2.10" "2017", stated, waived_by(ChairAndSecretariat);
     /// Deadlines stay.
     R32 = "A deadline that was published is moved later, never earlier.", flag;
     /// The authority to waive.
@@ -139,30 +143,38 @@ rules! {
     R37 = "A meeting approves its report before it ends, or else the chair does so afterwards."
         from "A.1 1.7.3" "2016", analogy;
     /// Entered soon after receipt.
-    R38 = "What the secretariat receives is entered within the stated days." from "A.1 3.2.4" "2016", analogy, flag;
+    R38 = "What the secretariat receives is entered within the stated days: working days, from edition 2 on." from "A.1 3.2.4" "2016", analogy, flag;
     /// Temporary documents in time.
     R39 = "A temporary document is there seven days before the meeting, or two before a report's discussion; the chairs' at any time."
         from "A.1 3.3.3" "2016", analogy, flag;
     /// Decisions have a basis.
     R40 = "A decision states its basis, and what is the group's to decide is not the chair's."
-        from "TSB tutorial on consensus" "2016", analogy;
+        first "TSB tutorial on consensus (2016), by analogy";
     /// Cancelled meetings.
     R41 = "A meeting is cancelled by the secretariat in agreement with the chair; its contributions are held for the next one."
-        from "A.1 1.3.3" "2016", analogy;
+        first "A.1 1.3.3 (2016), by analogy";
     /// Action items in time.
     R42 = "An action item is closed by its due day.", flag;
     /// The minimum contents of a report.
     R43 = "A meeting's report holds the organization of work, references, results, future work, meetings and liaisons."
         from "A.1 1.7.1" "2016", analogy, flag;
+    /// The plan of meetings.
+    R44 = "The group decides and announces its plan of meetings." from "ToR 2.9" "2017", flag;
     /// Closed working groups.
     R45 = "A working group that is closed is given no new work.";
+    /// Other bodies.
+    R46 = "The group works together with other bodies." from "ToR 2.2" "2017", flag;
+    /// Tasks.
+    R47 = "The group's work serves the tasks of its terms." from "ToR 2.3" "2017", flag;
+    /// Two groups.
+    R48 = "A text that concerns another group is made known there." from "A.1 3.2.9" "2016", analogy, flag;
     /// Reservations.
     R50 = "A number that was reserved lapses with the meeting's deadline; the reservation explains the gap.";
     /// The deadline of the notice.
     R51 = "A contribution meets the deadline that the meeting's notice states; a late one is held for the next meeting."
         from "A.1 3.2.5" "2016", analogy, waived_by(ChairAndSecretariat);
     /// The working language.
-    R52 = "Contributions are in the working language." from "ToR 2.11" "2017", waived_by(Chair);
+    R52 = "Contributions are in the working language." from "ToR 2.11" "2017", stated, waived_by(Chair);
     /// The template.
     R53 = "Contributions use the template." from "circular 8" "2017", flag;
     /// Numbers.
@@ -227,10 +239,10 @@ rules! {
     /// Liaison statements are answered in time.
     R82 = "What a liaison statement asks for is done by its reply date." from "A.1 1.5.1" "2016", analogy, flag;
     /// One report for each meeting.
-    R85 = "Each meeting of the parent group gets one progress report." from "A.1 Appendix I" "2016", analogy, flag;
+    R85 = "Each meeting of the parent group gets one progress report." first "A.1 Appendix I (2016), by analogy", flag;
     /// Reports in time.
     R86 = "A report is sent the stated calendar days before the parent group's meeting; seven where the rule set states none."
-        from "A.1 3.3.3" "2016", analogy, flag;
+        first "A.1 3.3.3 (2016), by analogy", flag;
     /// The final report comes before the end.
     R87 = "A group is closed when it has sent its final report.", flag;
     /// The final report is complete.
@@ -242,7 +254,7 @@ rules! {
     /// Voiding.
     R92 = "A record is voided by its author with the secretariat while nothing depends on it, and stays in the ledger, marked.";
     /// Evidence of an extension.
-    R93 = "An extension names the document that holds the decision." from "ToR 2.16" "2017", flag;
+    R93 = "An extension names the document that holds the decision." first "ToR 2.16 (2017)", flag;
     /// The past stands.
     R95 = "A rule set judges what is recorded after it, whatever day its decision names, and never what stands before it.", flag;
     /// A closed group.
@@ -255,15 +267,15 @@ rules! {
         from "Resolution 1, 9.5.5" "Hammamet 2016", analogy;
     /// Objections have grounds.
     R102 = "An objection names the clause, its reasons, and the change that would resolve it or that none would."
-        from "A.8 4" "2008", analogy;
+        first "A.8 4 (2008), by analogy";
     /// Objections are disposed of.
     R103 = "Every objection is disposed of with a reason, and none is upheld, before a text is agreed."
-        from "ToR 2.12" "2017";
+        first "ToR 2.12 (2017)";
     /// No conflict.
     R104 = "Who decides on a text is neither its editor nor an objector; a vice-chair stands in."
-        from "W3C Process, conflict of interest" "2026", analogy;
+        first "W3C Process, conflict of interest (2026), by analogy";
     /// No counting.
-    R105 = "Nothing is approved by a count: the chair determines, and says why." from "ToR 2.12" "2017";
+    R105 = "Nothing is approved by a count: the chair determines, and says why." first "ToR 2.12 (2017)";
     /// Reservations are annexed.
     R106 = "Reservations are annexed to what is agreed." from "Resolution 1, 9.5.4" "Hammamet 2016", analogy;
     /// Challenges.
@@ -276,7 +288,7 @@ rules! {
         from "A.1 1.8.2.5" "2016", analogy;
     /// Transmission in time.
     R110 = "Deliverables are sent the stated calendar days before the parent group's meeting."
-        from "ToR 2.3" "2017", waived_by(Parent);
+        from "ToR 2.3" "2017", stated, waived_by(Parent);
     /// Only approved texts are transmitted.
     R111 = "Only approved deliverables are sent to the parent group." from "ToR 2.3" "2017";
     /// The participant list goes along.
@@ -285,6 +297,12 @@ rules! {
     R113 = "What is published is the text that was agreed, with the corrections on record.";
     /// Who states positions.
     R114 = "Who took part in the group when a call was opened states a position in it; what others state is a comment.", flag;
+    /// Consensus.
+    R115 = "A deliverable is approved by consensus." from "ToR 2.12" "2017";
+    /// One closing time.
+    R116 = "From edition 2 on, a call has one closing time, which the chair may call in the room; a later position is a comment.", flag;
+    /// One position.
+    R117 = "From edition 2 on, each has one position: an objection takes the place of what was stated before, and is withdrawn before anything else is.";
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use crate::{
     act::{Act, Signatory, Stop},
-    people::role,
+    people::{leave, role},
     record::{Capacity, RecordRefusal, Refusal, Signing},
     rules,
     state::{ChairSigning, Contribution, Organization, Paper, Participant, Role, Validators},
@@ -110,6 +110,7 @@ fn check_participant(act: &mut Act<'_>, pid: &Pid, signatory: &Signatory) -> Res
     let participant = participant.ok_or_else(|| RecordRefusal::UnknownSigner(signatory.who.clone()))?;
     participant.check_current(pid)?;
     participant.keys.check(&signatory.who, &signatory.key, act.time())?;
+    leave::check_signer(act, pid)?;
     let path = match signatory.capacity {
         Capacity::Participant => return Ok(()),
         Capacity::Chair => "role/chair".to_owned(),

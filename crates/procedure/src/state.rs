@@ -3,6 +3,7 @@
 use plenary_core::{CodecError, codec};
 use serde::{Deserialize, Serialize};
 
+pub mod annex;
 pub mod contribution;
 pub mod correction;
 pub mod deliverable;
@@ -12,10 +13,13 @@ pub mod liaison;
 pub mod meeting;
 pub mod patent;
 pub mod people;
+pub mod placement;
+pub mod plans;
 pub mod rules;
 pub mod validators;
 
 pub use self::{
+    annex::{Annex, Weekday},
     contribution::{
         Allocation, Contribution, ContributionRegister, Disposal, Part, PartRole, Reservation, ReservationStanding,
         Standing, Visibility, Withdrawal, Word,
@@ -24,7 +28,7 @@ pub use self::{
     deliverable::{
         Call, CallMode, CallStanding, Challenge, ChallengeGround, ChallengeResult, ChallengeStanding, Deliverable,
         DeliverableKind, DeliverableRegister, DeliverableStanding, Issue, Objection, ObjectionStanding, PositionState,
-        PositionValue, Proposal, ProposalRegister, ProposalStanding,
+        PositionValue, Proposal, ProposalRegister, ProposalStanding, Replaced,
     },
     document::{Holding, Paper, PaperRegister, RedactedFile},
     group::{
@@ -39,8 +43,9 @@ pub use self::{
     patent::{Disclosure, DisclosureRegister, Licence, LicensingOption, PatentMark, PatentObject},
     people::{
         Acknowledgement, Basis, Category, Decider, Destroyed, Duties, Ending, Erasure, Holder, IdentityField, Interest,
-        KeyPeriod, Keys, Organization, Participant, Role, SpareKeys,
+        KeyPeriod, Keys, Leave, Organization, Participant, Role, SpareKeys,
     },
+    plans::{Assignments, Plan, PlannedMeeting, RelationKind, Relations},
     rules::Activations,
     validators::{Epoch, Seat, Validators},
 };
@@ -180,6 +185,18 @@ nouns! {
     SpareKeys(SpareKeys);
     /// `<group>/rescission/<record>`
     Rescission(Rescission);
+    /// `<group>/ruleset/annex`
+    Annex(Annex);
+    /// `<group>/plan`, or `<group>/parent-plan`
+    Plan(Plan);
+    /// `<group>/relations`
+    Relations(Relations);
+    /// `<group>/tasks`
+    Assignments(Assignments);
+    /// `<group>/participant/<pid>/leave`
+    Leave(Leave);
+    /// `<group>/call/<number>/position/<who>`, once an objection has taken its place
+    Replaced(Replaced);
 }
 
 impl SubjectState {

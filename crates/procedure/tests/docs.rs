@@ -39,6 +39,77 @@ fn tables() -> BTreeMap<String, Vec<String>> {
     tables
 }
 
+/// What each clause says that a rule rests on, in ten words at most.
+const CLAUSES: &[(&str, &str)] = &[
+    ("circular 4", "Parent group appoints the chair; first meeting the vice-chairs."),
+    ("circular 5", "Open to members, and anybody from an ITU member country."),
+    ("circular 8", "Contributions go to the secretariat, using the template."),
+    ("circular 10", "Register beforehand, whether on site or from afar."),
+    ("ToR 2.2", "Work with named study groups and outside bodies."),
+    ("ToR 2.3", "Tasks; send final deliverables four weeks before the parent meets."),
+    ("ToR 2.6", "Participation rests on contributions; report the list to the parent."),
+    ("ToR 2.9", "Announce the plan early, and each meeting four weeks ahead."),
+    ("ToR 2.10", "Contributions come at least twelve calendar days before the meeting."),
+    ("ToR 2.11", "The working language is English."),
+    ("ToR 2.12", "Deliverables are approved by consensus."),
+    ("ToR 2.15", "A circular announces the group to the membership."),
+    ("ToR 2.16", "First meet by September 2017; eighteen months thence, unless extended."),
+    ("A.1 1.4.6", "Each meeting is asked about patents; answers are recorded."),
+    ("A.1 1.4.7", "Items without contributions for two meetings may be discontinued."),
+    ("A.1 1.5.1", "Action needs a reply date; between meetings the chair approves."),
+    ("A.1 1.7.1", "Reports cover organization, documents, results, future work, meetings, liaisons."),
+    ("A.1 1.7.3", "The meeting approves its report, or else the chair."),
+    ("A.1 1.7.6", "Documents may be passed on, unless the group decides otherwise."),
+    ("A.1 1.8.2.5", "Secretariat and chair correct obvious errors; others need approval."),
+    ("A.1 3.1.7", "Software comes together with its copyright statement."),
+    ("A.1 3.2.4", "Contributions are posted within three working days of receipt."),
+    ("A.1 3.2.5", "Late contributions await the next meeting, unless admitted and accepted."),
+    ("A.1 3.2.7", "Director and chair may return documents that do not conform."),
+    ("A.1 3.2.9", "Submit to one group; others get title, source and summary."),
+    ("A.1 3.3.3", "Temporary documents come seven days ahead; recent reports, two."),
+    ("A.8 4", "A last call takes four weeks; an additional review, three."),
+    ("Resolution 1, 3.3", "Vice-chairs stand in for the chair, or replace them."),
+    ("Resolution 1, 9.5.4", "Reservations are noted, and appended to the text."),
+    ("Resolution 1, 9.5.5", "Decide on a final text that all participants have."),
+    ("W3C Process, conflict of interest", "Keep disclosures current; roles are re-evaluated when affiliation changes."),
+    ("W3C Process, reopening a decision", "A decision may be reopened for new information."),
+    ("Common Patent Policy, guidelines", "Declarations are irrevocable, unless bettered; nobody judges the patents."),
+    ("Common Patent Policy 2.3", "No text may depend on a patent without licences."),
+    ("Common Patent Policy, form", "Option 3 needs number, description and the portions affected."),
+    ("Common Patent Policy, general form", "A general declaration offers option 1 or 2."),
+    ("Common Patent Policy 1", "Disclose known patents from the outset."),
+];
+
+fn gist(clause: &str) -> &'static str {
+    CLAUSES.iter().find(|(known, _)| *known == clause).unwrap_or_else(|| panic!("what does {clause} say?")).1
+}
+
+/// What a finding cites, and what the editions judge differently.
+const EDITIONS: &str = "
+## A group's own terms
+
+The clauses above are FG DLT's, and edition 1 cites them to every group.
+Edition 2 cites the clause that the parent group names for the rule in `ruleset.annex`.
+Without one it cites the title of the rule set where that states the rule's measure, such as the twelve days, and otherwise the analogy or the ledger.
+The annex also has the secretariat's calendar, the group's tasks, and countries beside ITU's Member States.
+
+## Where the editions differ
+
+What edition 1 found stays found.
+The situations of [contributions](../tests/rules/situations-contributions.txt), [the group](../tests/rules/situations-group.txt), [calls](../tests/rules/situations-calls.txt) and [the parent group](../tests/rules/situations-parent.txt) have both results.
+
+| | edition 1 | edition 2 |
+| --- | --- | --- |
+| a deadline is put off, or waived for all | what was late stays so | all is judged by the new one |
+| what is held, or was due at a cancelled meeting | waits for a record that carries it | is on the list of the group's next meeting |
+| a teleconference | is never the first meeting | can be |
+| a country | two letters | a Member State |
+| the first day of the parent group's meeting | as the sender says | as the parent group has recorded, within 31 days of that |
+| the objection of somebody who came during the call | is one | is a comment, like their support |
+| support, then an objection | both stand | the objection stands |
+| a call ends | when its time and the grace are over | with its last second, or when the chair closes it in the room |
+";
+
 /// How days are counted; the rows of the vectors are those of the tables that are named.
 const TIME: &str = "
 ## Time
@@ -61,7 +132,8 @@ Three clocks can say when something came, and the finding names the one that cou
 | `signature, within the grace` | who signed | where the signature is in time and the record was taken within the grace of the genesis line after the deadline |
 | `attested by` the secretariat | the secretariat, in `received` or `at` | where it was entered within the days of the rule set (`entry_days`), else ledger time does |
 
-Those days are days of the calendar, although A.1 3.2.4 counts working days: no holidays are on the ledger.
+Edition 1 counts those days by the calendar.
+Edition 2 counts the secretariat's working days, and what it received from others counts from then however late it is entered: the finding R38 is the secretariat's alone.
 
 The vectors, with the day of receipt in the zone of the notice:
 
@@ -99,7 +171,8 @@ fn document() -> String {
          - **flag**: the record is taken, and the finding shows it.\n\
          \n\
          Nothing is approved by a count: no state holds one, and no code leads from positions to a determination (R105).\n\
-         Every rule has rows that keep it and rows that break it.\n\
+         Every rule has rows that keep it and, where a record can, rows that break it.\n\
+         The words in italics are ours for what the clause says.\n\
          \n\
          Numbers that are missing stand for no rule.\n\
          Two of them were considered: that the parent group sees who acts for the chair (R13) is so of every record, and that it gets the participant list with each report (R26) is asked by R112.\n\
@@ -111,13 +184,19 @@ fn document() -> String {
     );
     for rule in RULES {
         let severity = rule.severity.as_str();
-        let clause = if rule.source == Source::Ledger { "the ledger".to_owned() } else { rule.cite() };
+        let clause = if rule.source == Source::Ledger {
+            "the ledger".to_owned()
+        } else {
+            format!("{}: *{}*", rule.cite(), gist(rule.clause))
+        };
+        let clause = rule.first.map_or_else(|| clause.clone(), |first| format!("{clause} (edition 1 cites {first})"));
         let waiver = rule.waiver.as_str();
         let link = |name: &String| format!("[{name}](../tests/rules/{name}.txt)");
         let links: Vec<String> = tables[rule.id].iter().take(TABLES_MAX).map(link).collect();
         let links = links.join(", ");
         writeln!(text, "| {} | {} | {clause} | {severity} | {waiver} | {links} |", rule.id, rule.title).unwrap();
     }
+    text.push_str(EDITIONS);
     text.push_str(TIME);
     text
 }
@@ -130,4 +209,12 @@ fn the_page_says_what_the_tables_say() {
     }
     let stands = fs::read_to_string(&path).unwrap();
     assert!(stands == document(), "docs/rules.md differs from the tables: run this test with UPDATE=1");
+}
+
+#[test]
+fn each_clause_is_cited_and_told_in_ten_words() {
+    for (clause, gist) in CLAUSES {
+        assert!(RULES.iter().any(|rule| rule.clause == *clause), "no rule rests on {clause}");
+        assert!(gist.split(' ').count() <= 10, "{gist}");
+    }
 }

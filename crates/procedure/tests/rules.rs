@@ -30,6 +30,7 @@ use std::{collections::BTreeSet, fs, path::PathBuf, sync::LazyLock};
 use plenary_procedure::{
     record::RecordType,
     rules::{RULES, rule::Severity},
+    values::Edition,
 };
 
 mod bench;
@@ -37,6 +38,7 @@ mod chains;
 mod omissions;
 mod rows;
 mod samples;
+mod situations;
 
 use bench::Bench;
 use chains::Naming;
@@ -119,6 +121,8 @@ struct Ran {
     left_out: BTreeSet<Naming>,
     /// The subjects that could be left out beside a record which asks about them.
     unnoticed: BTreeSet<Omission>,
+    /// The situations that come out wrong.
+    wrong: Vec<String>,
 }
 
 impl Ran {
@@ -126,7 +130,7 @@ impl Ran {
     fn differences(&self) -> Vec<String> {
         let Self { name, written, .. } = self;
         let stands = read(name);
-        let mut differences = Vec::new();
+        let mut differences = self.wrong.clone();
         for (ours, theirs) in blocks(written).iter().zip(blocks(&stands)) {
             if ours.expected != theirs.expected {
                 let head = &ours.head;
@@ -139,7 +143,8 @@ impl Ran {
 }
 
 fn run(name: &str) -> Ran {
-    let mut bench = Bench::new();
+    let (mut bench, mut wrong) = (Bench::new(), Vec::new());
+    let are_situations = name.starts_with(situations::PREFIX);
     let (mut written, mut seen) = (Vec::new(), BTreeSet::new());
     let (mut left_out, mut unnoticed) = (BTreeSet::new(), BTreeSet::new());
     for block in blocks(&read(name)) {
@@ -149,6 +154,7 @@ fn run(name: &str) -> Ran {
             continue;
         }
         let mut branch = bench.clone();
+        branch.edition = are_situations.then_some(Edition::NEWEST);
         let outcome = outcome(&mut branch, &block);
         left_out.append(&mut branch.left_out);
         unnoticed.append(&mut branch.unnoticed);
@@ -159,11 +165,15 @@ fn run(name: &str) -> Ran {
                 seen.insert((rule.to_owned(), result.to_owned()));
             }
         }
+        if are_situations {
+            wrong.extend(situations::check(&block, &outcome, bench.clone()));
+        }
+        let outcome = block.expected.filter(|_| are_situations).unwrap_or(outcome);
         written.push(format!("{}\n----\n{outcome}", block.head));
     }
     left_out.append(&mut bench.left_out);
     unnoticed.append(&mut bench.unnoticed);
-    Ran { name: name.to_owned(), written: written.join("\n\n") + "\n", seen, left_out, unnoticed }
+    Ran { name: name.to_owned(), written: written.join("\n\n") + "\n", seen, left_out, unnoticed, wrong }
 }
 
 /// With `FIRST=1` the first table that does not hold ends them all, and nothing but the tables is looked at.
@@ -209,6 +219,8 @@ fn every_rule_has_a_row_on_either_side() {
         let is_met = rule.id.starts_with('L') || has(rule.id, &["met", "noted"]);
         let is_broken = match rule.severity {
             Severity::Hard => has(rule.id, &["refused"]),
+            // Their clauses set no measure that a record could miss.
+            Severity::Flag if ["R44", "R46", "R47", "R48"].contains(&rule.id) => true,
             Severity::Waivable | Severity::Flag => has(rule.id, &["broken"]),
         };
         let is_waived = rule.severity != Severity::Waivable || has(rule.id, &["waived"]);

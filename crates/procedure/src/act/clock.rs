@@ -7,7 +7,7 @@ use crate::{
     act::{Act, Stop},
     record::{Capacity, GroupRefusal, RecordRefusal, misstated},
     rules,
-    values::{Deadline, Zone},
+    values::{Deadline, Edition, Zone},
 };
 
 /// A moment to judge by, and on whose word.
@@ -45,6 +45,8 @@ impl Arrival {
     pub(crate) fn judge(&self, act: &mut Act<'_>, zone: &Zone, deadline: &Deadline) -> Result<Judged, Stop> {
         let time = act.time();
         match self {
+            // A slow secretariat breaks R38, and makes nobody else late.
+            Self::Received(received) if act.since(Edition::Two) => Ok(on_its_word(act, *received)),
             Self::Received(received) => attested(act, zone, *received),
             Self::Signed => {
                 let signed = act.record().signed;
@@ -67,14 +69,21 @@ pub(crate) fn ledger(time: Moment) -> Judged {
 
 /// What the secretariat attests counts if it is entered within the stated days; else ledger time does.
 pub(crate) fn attested(act: &mut Act<'_>, zone: &Zone, moment: Moment) -> Result<Judged, Stop> {
-    let time = act.time();
-    let (entered, happened) = (date(zone, time)?, date(zone, moment)?);
-    let days = entered.days_since(happened);
-    if i64::from(act.parameters()?.entry_days) < days {
-        return Ok(ledger(time));
-    }
+    let is_stale = i64::from(act.parameters()?.entry_days) < days_since(act, zone, moment)?;
+    Ok(if is_stale { ledger(act.time()) } else { on_its_word(act, moment) })
+}
+
+fn on_its_word(act: &Act<'_>, moment: Moment) -> Judged {
     let who = act.signed_as(Capacity::Secretariat).map(|signatory| signatory.who.to_string());
-    Ok(Judged { moment, word: format!("attested by {}", who.unwrap_or_default()) })
+    Judged { moment, word: format!("attested by {}", who.unwrap_or_default()) }
+}
+
+/// The days that the secretariat has taken since `moment`: its working days, wherever the meeting is, from edition 2 on.
+fn days_since(act: &mut Act<'_>, zone: &Zone, moment: Moment) -> Result<i64, Stop> {
+    if act.since(Edition::Two) {
+        return Ok(act.annex()?.working_days(act.date(moment)?, act.date(act.time())?));
+    }
+    Ok(date(zone, act.time())?.days_since(date(zone, moment)?))
 }
 
 /// When something was done: the secretariat attests `at`; for anybody else ledger time counts.
@@ -88,17 +97,20 @@ pub(crate) fn done(act: &mut Act<'_>, zone: &Zone) -> Result<Judged, Stop> {
 /// Rule R38: the finding on how soon the secretariat entered it.
 pub(crate) fn find_entry(act: &mut Act<'_>, zone: &Zone, received: Moment) -> Result<(), Stop> {
     let needed = act.parameters()?.entry_days;
-    let days = date(zone, act.time())?.days_since(date(zone, received)?);
+    let days = days_since(act, zone, received)?;
     let result = if days <= i64::from(needed) { Finding::Met } else { Finding::Broken };
     act.find(
         &rules::R38,
         result,
         [
-            ("days", days.unsigned_abs().into()),
+            ("days", date(zone, act.time())?.days_since(date(zone, received)?).unsigned_abs().into()),
             ("days_allowed", needed.into()),
             ("received", received.to_string().into()),
         ],
     );
+    if act.since(Edition::Two) {
+        act.add_fact("working_days", days.unsigned_abs().into());
+    }
     Ok(())
 }
 

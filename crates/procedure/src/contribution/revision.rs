@@ -16,14 +16,14 @@ use crate::{
     record::{Capacity, MeetingRefusal, RecordRefusal, misstated},
     rules,
     state::{Contribution, Meeting, Part, PartRole, Standing, Word},
-    values::{Document, Number, Text},
+    values::{Document, Edition, Number, Text},
 };
 
 record_types! {
     /// Revises a contribution.
     CONTRIBUTION_REVISE "contribution.revise" Group [[Participant] [Secretariat]] ContributionRevise => revise { is_work: true, text: Some(PublishedText { number: Some("contribution"), files: "documents" }) };
     /// Adds to a contribution.
-    CONTRIBUTION_ADDENDUM "contribution.addendum" Group [[Participant] [Secretariat]] ContributionAddendum => add { text: Some(PublishedText { number: Some("contribution"), files: "documents" }) };
+    CONTRIBUTION_ADDENDUM "contribution.addendum" Group [[Participant] [Secretariat]] ContributionAddendum => add { work_since: Some(Edition::Two), text: Some(PublishedText { number: Some("contribution"), files: "documents" }) };
     /// Corrects a contribution.
     CONTRIBUTION_CORRIGENDUM "contribution.corrigendum" Group [[Participant] [Secretariat] [Secretariat Chair]] ContributionCorrigendum => correct { text: Some(PublishedText { number: Some("contribution"), files: "documents" }) };
 }

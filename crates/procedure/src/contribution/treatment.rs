@@ -16,7 +16,7 @@ use crate::{
     record::{Capacity, MeetingRefusal, RecordRefusal, Refusal, misstated},
     rules::{self, rule::Rule},
     state::{Allocation, Contribution, Decider, Disposal, Meeting, Standing, Withdrawal, contribution::Disposition},
-    values::{Label, Number, Text},
+    values::{Edition, Label, Number, Text},
 };
 
 record_types! {
@@ -103,7 +103,12 @@ pub(crate) fn allocate(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     match body.meeting.filter(|next| *next != contribution.meeting) {
         Some(next) => {
-            if contribution.standing == Standing::OnTime && !cancellation::is_cancelled(act, &contribution.meeting.0)? {
+            // What came to a meeting by itself may be meant for a later one.
+            let is_carried = act.since(Edition::Two) && contribution.carried_from.is_some();
+            if contribution.standing == Standing::OnTime
+                && !is_carried
+                && !cancellation::is_cancelled(act, &contribution.meeting.0)?
+            {
                 return Err(misstated("meeting", "is another one than the contribution came in time for"));
             }
             lateness::carry(act, &mut contribution, &next)?;
@@ -210,7 +215,11 @@ pub(crate) fn send_back(act: &mut Act<'_>) -> Result<(), Stop> {
     act.find(
         &rules::R66,
         Finding::Met,
-        [("rule", rule.id.into()), ("clause", rule.cite().into()), ("stood", contribution.words().into())],
+        [
+            ("rule", rule.id.into()),
+            ("clause", act.citations.cite(rule).0.into()),
+            ("stood", contribution.words().into()),
+        ],
     );
     contribution.standing = Standing::Returned;
     contribution.allocation = None;

@@ -9,12 +9,12 @@ use serde::{Deserialize, Serialize};
 use crate::{
     act::{Act, Stop, clock, definition::record_types},
     deliverable,
-    record::{DeliverableRefusal, GroupRefusal, MeetingRefusal, RecordRefusal, misstated},
+    record::{Capacity, DeliverableRefusal, GroupRefusal, MeetingRefusal, RecordRefusal, misstated},
     rules,
     state::{
         Basis, Call, CallMode, CallStanding, Deliverable, DeliverableStanding, Grant, Meeting, correction::granting,
     },
-    values::{Document, Label, Number, Text, text},
+    values::{Document, Edition, Label, Number, Text, text},
 };
 
 record_types! {
@@ -53,7 +53,7 @@ pub struct CallOpen {
     pub question: Option<Document>,
 }
 
-/// Body of `call.close`; anybody may close a call whose time is over.
+/// Body of `call.close`; anybody may close a call whose time is over, and from edition 2 on the chair one in the room.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct CallClose {
@@ -119,7 +119,7 @@ pub(crate) enum Window {
 impl Call {
     /// Whether its time is over; refuses if it has ended otherwise.
     ///
-    /// Who signed before the close has the grace; no call closes earlier than that.
+    /// In edition 1, who signed before the close has the grace; no call closes earlier than that.
     pub(crate) fn window(&self, act: &Act<'_>) -> Result<Window, Stop> {
         match self.standing {
             CallStanding::Open => {}
@@ -130,6 +130,9 @@ impl Call {
         }
         self.check_ruleset(act.group()?)?;
         let (time, closes) = (act.time(), self.closes.0);
+        if act.since(Edition::Two) {
+            return Ok(if time.as_seconds() <= closes.as_seconds() { Window::Running } else { Window::Over });
+        }
         let in_grace = act.record().signed <= closes && time <= closes.plus_ms(act.context().grace_ms);
         Ok(if time <= closes || in_grace { Window::Running } else { Window::Over })
     }
@@ -266,7 +269,7 @@ pub(crate) fn find_days(act: &mut Act<'_>, waivers: &[Grant], (days, needed): (u
     act.find(&rules::R100, result, facts);
 }
 
-/// A call closes by ledger time alone, and not before the grace is over.
+/// A call closes by ledger time, or in the room.
 ///
 /// Under another rule set than its own it ends at once, without an outcome (rule R04).
 pub(crate) fn close(act: &mut Act<'_>) -> Result<(), Stop> {
@@ -281,13 +284,23 @@ pub(crate) fn close(act: &mut Act<'_>) -> Result<(), Stop> {
     if call.standing != CallStanding::Open {
         return Err(call.step(call.standing.as_str()).into());
     }
-    let closes = call.closes.0.plus_ms(act.context().grace_ms);
-    if act.time() <= closes {
-        return Err(DeliverableRefusal::CallRunning { call: body.call.0, closes, time: act.time() }.into());
+    let closes = call.closes.0.plus_ms(if act.since(Edition::Two) { 0 } else { act.context().grace_ms });
+    if act.time() <= closes || call.window(act)? == Window::Running {
+        if !is_in_the_room(act, &call)? {
+            return Err(DeliverableRefusal::CallRunning { call: body.call.0, closes, time: act.time() }.into());
+        }
+        act.find(&rules::R116, Finding::Noted, [("in_the_room_before", call.closes.to_string().into())]);
+        call.closes = Text(act.time().minus_ms(act.time().as_ms() % 1_000));
     }
     act.find(&rules::R100, Finding::Noted, [("closed", call.closes.to_string().into())]);
     call.standing = CallStanding::Closed;
     store(act, &label, deliverable, call)
+}
+
+/// Rule R116: whether the chair ends a call in the meeting in which it was put; more time that was given stays.
+fn is_in_the_room(act: &mut Act<'_>, call: &Call) -> Result<bool, Stop> {
+    let may = act.since(Edition::Two) && act.signed_as(Capacity::Chair).is_some();
+    Ok(may && call.days_needed == 0 && call.extensions.is_empty() && is_in_session(act, call.meeting.as_ref())?)
 }
 
 /// A void call leaves the text as it was, and every objection where it stands (rule R103).

@@ -16,7 +16,7 @@ use crate::{
         Basis, Call, CallStanding, Deliverable, DeliverableStanding, Grant, Group, Meeting, Objection,
         ObjectionStanding, correction::granting, deliverable::Disposition,
     },
-    values::{Document, Label, Number, Text},
+    values::{Document, Edition, Label, Number, Text},
 };
 
 record_types! {
@@ -71,7 +71,7 @@ pub(crate) fn determine(act: &mut Act<'_>) -> Result<(), Stop> {
     match body.result {
         DeterminationResult::NotApproved => deliverable.standing = DeliverableStanding::Drafting,
         DeterminationResult::Approved => {
-            body.level.check_agreement()?;
+            find_consensus(act, body.level)?;
             let meeting = meeting_of(act, &call)?;
             let refusals = in_the_way(&label, &deliverable, &call, act.group()?, meeting.as_ref());
             if let Some(refusal) = refusals.into_iter().next() {
@@ -93,6 +93,17 @@ pub(crate) fn determine(act: &mut Act<'_>) -> Result<(), Stop> {
     call.standing = CallStanding::Determined;
     act.give_number(call.number.0.as_str());
     call::store(act, &label, deliverable, call)
+}
+
+/// Rule R115.
+fn find_consensus(act: &mut Act<'_>, level: Basis) -> Result<(), Stop> {
+    if act.since(Edition::Two) {
+        if matches!(level, Basis::Chair | Basis::Procedural) {
+            return Err(DeliverableRefusal::NoConsensus(level.as_str()).into());
+        }
+        act.find(&rules::R115, Finding::Met, [("level", level.as_str().into())]);
+    }
+    Ok(level.check_agreement()?)
 }
 
 /// Rule R105; what several people of one organisation stated is shown beside it, and counts for nothing.

@@ -6,13 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     act::{Act, Signatory, Stop, definition::record_types},
-    deliverable::call,
+    deliverable::{call, position},
     people::{interest, participant, speaker},
     record::{Capacity, DeliverableRefusal, GroupRefusal, RecordRefusal, Refusal, misstated},
     rules,
     state::{Deliverable, Issue, Objection, ObjectionStanding, deliverable::Disposition},
     values::{
-        Document, Label, Number, Text, Title,
+        Document, Edition, Label, Number, Text, Title,
         text::{deliverable_of, words},
     },
 };
@@ -106,11 +106,11 @@ pub const OBJECTIONS_MAX: usize = 256;
 /// The most of them by one participant in one call, so that nobody takes the others' room.
 const OWN_MAX: usize = 32;
 
-/// Rule R102.
+/// Rules R102, R114, R116 and R117.
 pub(crate) fn raise(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: ObjectionRaise = act.body()?;
     check_grounds(&body)?;
-    let (label, mut deliverable, call) = call::load(act, &body.call.0)?;
+    let (label, mut deliverable, mut call) = call::load(act, &body.call.0)?;
     call.check_running(act)?;
     let subject = act.deliverable_subject(&label)?;
     let count = deliverable.objections.len().saturating_add(1);
@@ -123,6 +123,13 @@ pub(crate) fn raise(act: &mut Act<'_>) -> Result<(), Stop> {
         return Err(RecordRefusal::Full(subject).into());
     }
     act.find(&rules::R102, Finding::Met, [("speaks_as", speaker.capacity.as_str().into())]);
+    if act.since(Edition::Two) {
+        let since = position::since(act, &speaker, &call)?;
+        if position::find_comment(act, &call, since, call::Window::Running) {
+            return act.join(subject);
+        }
+        position::replace(act, &mut call, &speaker.who, &number)?;
+    }
     act.find(&rules::R54, Finding::Met, [("number", number.to_string().into())]);
     act.give_number(number.as_str());
     deliverable.objections.push(Objection {
@@ -138,8 +145,7 @@ pub(crate) fn raise(act: &mut Act<'_>) -> Result<(), Stop> {
         satisfied_by: None,
         disposed_by: None,
     });
-    act.put(subject, deliverable);
-    Ok(())
+    call::store(act, &label, deliverable, call)
 }
 
 fn check_grounds(body: &ObjectionRaise) -> Result<(), Refusal> {

@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     act::{Act, Signatory, Stop, definition::record_types},
     deliverable::call::{self, Window},
-    people::speaker::speaker,
-    record::{RecordRefusal, misstated},
+    people::{participant, presence, speaker::speaker},
+    record::{DeliverableRefusal, RecordRefusal, misstated},
     rules,
-    state::{Organization, Participant, PositionState, PositionValue},
-    values::{Document, Number, Pid, Text},
+    state::{Call, Deliverable, ObjectionStanding, Organization, Participant, PositionState, PositionValue, Replaced},
+    values::{Document, Edition, Number, Pid, Text},
 };
 
 record_types! {
@@ -32,7 +32,7 @@ pub struct Position {
     pub text: Option<Document>,
 }
 
-/// Rules R105 and R114.
+/// Rules R105, R114, R116 and R117.
 pub(crate) fn state(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: Position = act.body()?;
     let is_reservation = body.value == PositionValue::Reservation;
@@ -42,27 +42,18 @@ pub(crate) fn state(act: &mut Act<'_>) -> Result<(), Stop> {
     let (label, deliverable, mut call) = call::load(act, &body.call.0)?;
     let window = call.window(act)?;
     let speaker = speaker(act)?;
-    let since = since(act, &speaker)?;
+    let since = since(act, &speaker, &call)?;
     let organization = organization(act, &speaker)?;
     let subject = act.subject(&format!("call/{}/position/{}", body.call, speaker.who))?;
     act.find(&rules::R105, Finding::Noted, [("speaks_as", speaker.capacity.as_str().into())]);
     if let Some(organization) = &organization {
         act.add_fact("organization", organization.to_string().into());
     }
-    let is_eligible = since <= call.opened;
-    let is_comment = window == Window::Over || !is_eligible;
-    if is_comment {
-        act.add_fact("taken_as", "comment".into());
-    }
-    act.find(
-        &rules::R114,
-        if is_eligible { Finding::Met } else { Finding::Broken },
-        [("since", since.to_string().into()), ("opened", call.opened.to_string().into())],
-    );
-    if is_comment {
+    if find_comment(act, &call, since, window) {
         join(act, subject)?;
         return call::store(act, &label, deliverable, call);
     }
+    check_not_objecting(act, &deliverable, &speaker.who)?;
     call.note_speaker(organization.as_ref(), &speaker.who);
     let before = act.load::<PositionState>(&subject)?;
     let statements = before.map_or(1, |before| before.statements.saturating_add(1));
@@ -76,11 +67,54 @@ pub(crate) fn state(act: &mut Act<'_>) -> Result<(), Stop> {
     call::store(act, &label, deliverable, call)
 }
 
-/// Since when a speaker takes part: a person since the enrolment, an organisation since its registration.
-fn since(act: &mut Act<'_>, speaker: &Signatory) -> Result<Text<Moment>, Stop> {
+/// Rules R114 and R116: whether what is stated is a comment, which the finding before them then says.
+pub(crate) fn find_comment(act: &mut Act<'_>, call: &Call, since: Text<Moment>, window: Window) -> bool {
+    let (is_eligible, is_in_time) = (since <= call.opened, window == Window::Running);
+    let is_comment = !is_in_time || !is_eligible;
+    if is_comment {
+        act.add_fact("taken_as", "comment".into());
+    }
+    let result = |is_met| if is_met { Finding::Met } else { Finding::Broken };
+    let facts = [("since", since.to_string().into()), ("opened", call.opened.to_string().into())];
+    act.find(&rules::R114, result(is_eligible), facts);
+    if act.since(Edition::Two) {
+        act.find(&rules::R116, result(is_in_time), [("closes", call.closes.to_string().into())]);
+    }
+    is_comment
+}
+
+/// Rule R117.
+fn check_not_objecting(act: &mut Act<'_>, deliverable: &Deliverable, who: &Name) -> Result<(), Stop> {
+    for objection in &deliverable.objections {
+        let is_open = act.since(Edition::Two) && objection.standing == ObjectionStanding::Raised;
+        if is_open && participant::is_same(act, who, &objection.by.0)? {
+            return Err(DeliverableRefusal::Objecting(objection.number.0.clone()).into());
+        }
+    }
+    Ok(())
+}
+
+/// Rule R117: an objection takes the place of what its speaker stated in the call.
+pub(crate) fn replace(act: &mut Act<'_>, call: &mut Call, who: &Name, objection: &Number) -> Result<(), Stop> {
+    let subject = act.subject(&format!("call/{}/position/{who}", call.number))?;
+    if let Some(before) = act.load::<PositionState>(&subject)? {
+        act.find(&rules::R117, Finding::Met, [("replaces", serde_json::json!(before.value))]);
+        call.reservations.remove(&Text(who.clone()));
+        act.put(subject, Replaced { by: Text(objection.clone()) });
+    }
+    Ok(())
+}
+
+/// Since when a speaker takes part: an organisation since its registration, a person since the enrolment, or since the
+/// return if they were away of their own will when the call was opened.
+pub(crate) fn since(act: &mut Act<'_>, speaker: &Signatory, call: &Call) -> Result<Text<Moment>, Stop> {
     let Some(pid) = Pid::parse(speaker.who.as_str()) else {
         return Ok(act.require::<Organization>(&act.organization_subject(&speaker.who)?)?.registered);
     };
+    let away = presence::last(act, &pid)?.filter(|leave| leave.is_own && leave.left <= call.opened);
+    if let Some(returned) = away.and_then(|leave| leave.returned) {
+        return Ok(returned);
+    }
     let keys = act.require::<Participant>(&act.participant_subject(&pid)?)?.keys;
     let first = keys.periods().first().map(|period| period.from);
     first.ok_or_else(|| RecordRefusal::UnknownSigner(speaker.who.clone()).into())

@@ -220,7 +220,7 @@ fn is_rescinded(act: &mut Act<'_>, redaction: &Digest) -> Result<bool, Stop> {
 
 /// What stands in for a text is none of the others, so that it can be told from them when it is taken back.
 fn check_is_new(act: &Act<'_>, is_there: bool) -> Result<(), Refusal> {
-    if is_there && values::edition::Edition::Two <= act.context().edition {
+    if is_there && act.since(values::Edition::Two) {
         return Err(RecordRefusal::Field { field: "after", problem: "is a text of that number already" }.into());
     }
     Ok(())

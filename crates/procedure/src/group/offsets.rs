@@ -23,7 +23,7 @@ const CHANGES_MAX: usize = 16 * Zone::CHANGES_MAX;
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct ZoneRenew {
-    /// The group's zone, with its offsets for up to seven years.
+    /// The group's zone, with its offsets for up to six years.
     pub zone: Zone,
 }
 
@@ -55,7 +55,7 @@ fn renew(act: &mut Act<'_>) -> Result<(), Stop> {
 /// Rule L19: the finding that the table has run out.
 pub(crate) fn find_end(act: &mut Act<'_>) {
     let end = act.group().ok().and_then(|group| group.zone.runs_out());
-    if let Some(end) = end.filter(|end| *end <= act.time() && Edition::Two <= act.context().edition) {
+    if let Some(end) = end.filter(|end| *end <= act.time() && act.since(Edition::Two)) {
         act.find(&rules::L19, Finding::Noted, [("offsets_ended", end.to_string().into())]);
     }
 }

@@ -7,7 +7,10 @@ use serde::{Deserialize, Serialize};
 use crate::{
     act::{Act, Stop, definition::record_types},
     group::ParentDecision,
-    meeting::basis::{self, Decision},
+    meeting::{
+        basis::{self, Decision},
+        plan,
+    },
     record::{
         capacity::Capacity,
         record_type::RecordType,
@@ -139,6 +142,7 @@ pub(crate) fn transfer(act: &mut Act<'_>) -> Result<(), Stop> {
     let ruleset = act.require::<Ruleset>(&ruleset_subject)?;
     act.find(&rules::R02, Finding::Met, [("new_parent", to.to_string().into())]);
     // The next meeting that was known is one of the former parent.
+    plan::forget_parent(act)?;
     act.put(group_subject, Group { parent: Text(to.clone()), parent_meets: None, ..group });
     act.put(ruleset_subject, Ruleset { by: Text(to), ..ruleset });
     Ok(())

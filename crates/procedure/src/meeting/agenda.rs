@@ -121,7 +121,8 @@ fn find_document(act: &mut Act<'_>, meeting: &Text<Label>, number: &Number) -> R
         return Err(RecordRefusal::Unknown(subject).into());
     };
     let submitted_for = contribution.meeting.clone();
-    if cancellation::is_cancelled(act, &submitted_for.0)? {
+    contribution = act.placed(contribution)?;
+    if cancellation::is_cancelled(act, &contribution.meeting.0)? {
         lateness::meeting_of(act, &mut contribution)?;
     }
     let result = standing(&contribution, meeting);

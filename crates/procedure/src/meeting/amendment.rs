@@ -109,7 +109,7 @@ pub(crate) fn amend(act: &mut Act<'_>) -> Result<(), Stop> {
         (registration::deadline(act, &before)?, registration::deadline(act, &now)?);
     find_moved(act, "registration", &registration_before, &registration_now);
     if now.starts.date != before.starts.date {
-        // Of another kind than face to face it is no candidate, and moves none.
+        // What is no candidate moves none.
         first_meeting::moved(act, &body.meeting, now.starts.date)?;
     }
     if now.starts.date != before.starts.date || now.ends != before.ends {

@@ -11,7 +11,7 @@ use crate::{
     record::{GroupRefusal, MeetingRefusal, RecordRefusal, Refusal, misstated},
     rules,
     state::{Attendance, Category, Counts, Meeting, Mode, RegistrationRegister, Roster},
-    values::{Country, Document, Label, Text},
+    values::{Country, Document, Edition, Label, Text},
 };
 
 record_types! {
@@ -157,11 +157,24 @@ fn check_sum(by: &'static str, sum: u64, total: u32) -> Result<(), Refusal> {
     if sum == total { Ok(()) } else { Err(GroupRefusal::Counts { by, sum, total }.into()) }
 }
 
+/// Rule R21: a list tells who was there, so it is taken whatever it says.
+fn find_countries(act: &mut Act<'_>, counts: &Counts) -> Result<(), Stop> {
+    if act.since(Edition::Two) {
+        let annex = act.annex()?;
+        let others: Vec<_> = counts.by_country.keys().filter(|it| !annex.admits(it)).map(ToString::to_string).collect();
+        if !others.is_empty() {
+            act.find(&rules::R21, Finding::Noted, [("no_member", others.join(", ").into())]);
+        }
+    }
+    Ok(())
+}
+
 /// Rule R24.
 pub(crate) fn seal(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: AttendanceSeal = act.body()?;
     let fewest = act.parameters()?.smallest_cell;
     body.counts.check(fewest)?;
+    find_countries(act, &body.counts)?;
     if body.counts.total < body.walk_ins {
         let (sum, total) = (body.walk_ins.into(), body.counts.total.into());
         return Err(GroupRefusal::Counts { by: "walk-in", sum, total }.into());
@@ -197,6 +210,7 @@ pub(crate) fn report(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: ParticipantListReport = act.body()?;
     let fewest = act.parameters()?.smallest_cell;
     body.counts.check(fewest)?;
+    find_countries(act, &body.counts)?;
     let parent = act.group()?.parent.clone();
     if parent != body.addressee {
         return Err(misstated("addressee", "is not the parent group"));

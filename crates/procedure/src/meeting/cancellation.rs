@@ -11,7 +11,7 @@ use crate::{
     meeting::{self, first_meeting},
     record::{MeetingRefusal, RecordRefusal, misstated},
     rules,
-    state::{Cancellation, Meeting, MeetingKind},
+    state::{Cancellation, Meeting},
     values::{Document, Label, Text, worded},
 };
 
@@ -107,7 +107,7 @@ pub(crate) fn cancel(act: &mut Act<'_>) -> Result<(), Stop> {
         Finding::Met,
         [("reason", body.reason.as_str().into()), ("contributions_held_for", held_for.into())],
     );
-    if meeting.kind == MeetingKind::FaceToFace {
+    if first_meeting::may_be(act, &meeting) {
         first_meeting::cancelled(act, &body.meeting)?;
     }
     meeting::change_list(act, |list| list.remove(&body.meeting))?;

@@ -7,12 +7,17 @@ use crate::{
     meeting::lifetime,
     record::GroupRefusal,
     rules,
-    state::{Candidate, Group, Lifetime},
-    values::{Label, Text},
+    state::{Candidate, Group, Lifetime, Meeting, MeetingKind},
+    values::{Edition, Label, Text},
 };
 
 /// How many meetings are kept, the earliest ones: what was opened neither moves nor is cancelled.
 pub const CANDIDATES_MAX: usize = 32;
+
+/// Whether a meeting can be the first; in edition 1 no teleconference can.
+pub(crate) fn may_be(act: &Act<'_>, meeting: &Meeting) -> bool {
+    if act.since(Edition::Two) { meeting.is_of_group() } else { meeting.kind == MeetingKind::FaceToFace }
+}
 
 pub(crate) fn announced(act: &mut Act<'_>, meeting: &Text<Label>, starts: Text<Date>) -> Result<(), Stop> {
     change(act, |candidates| candidates.push(Candidate { meeting: meeting.clone(), starts }))

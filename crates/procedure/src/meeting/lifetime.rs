@@ -24,7 +24,8 @@ pub(crate) fn find_next_meeting(act: &mut Act<'_>, group: &Group) {
 
 /// Rule R07, for what the group does on the day of ledger time.
 pub(crate) fn check_lifetime(act: &mut Act<'_>) -> Result<(), Stop> {
-    if act.record_type().about().is_work {
+    let about = act.record_type().about();
+    if about.is_work || about.work_since.is_some_and(|edition| act.since(edition)) {
         let today = act.date(act.time())?;
         find_lifetime(act, today)?;
     }

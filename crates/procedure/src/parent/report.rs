@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use crate::{
     act::{Act, Stop, clock, definition::record_types},
     group::ParentDecision,
-    liaison, meeting,
+    liaison,
+    meeting::plan::Addressed,
     patent::disclosure,
     record::{DeliverableRefusal, GroupRefusal, RecordRefusal, Refusal},
     rules,
@@ -194,22 +195,20 @@ pub(crate) fn progress(act: &mut Act<'_>) -> Result<(), Stop> {
 
 /// Rule R85: one report for each meeting of the parent group, known by its first day.
 fn find_turn(act: &mut Act<'_>, reports: &mut Reports, body: &ProgressReport, subject: &Subject) -> Result<(), Stop> {
-    let earlier = reports.progress.get(&body.parent_starts).copied();
+    let starts = Text(Addressed::near(act, body.parent_starts.0)?.starts);
+    let earlier = reports.progress.get(&starts).copied();
     let result = if earlier.is_some() { Finding::Broken } else { Finding::Met };
     act.find(
         &rules::R85,
         result,
-        [
-            ("parent_meeting", body.parent_meeting.to_string().into()),
-            ("parent_starts", body.parent_starts.to_string().into()),
-        ],
+        [("parent_meeting", body.parent_meeting.to_string().into()), ("parent_starts", starts.to_string().into())],
     );
     if let Some(earlier) = earlier {
         act.add_fact("earlier", earlier.to_string().into());
     } else if Reports::PROGRESS_MAX <= reports.progress.len() {
         return Err(RecordRefusal::Full(subject.clone()).into());
     } else {
-        reports.progress.insert(body.parent_starts, Text(act.id()));
+        reports.progress.insert(starts, Text(act.id()));
     }
     Ok(())
 }
@@ -220,19 +219,7 @@ fn find_lead(act: &mut Act<'_>, parent_starts: Date) -> Result<Date, Stop> {
     let zone = act.group()?.zone.clone();
     let judged = clock::done(act, &zone)?;
     let sent = clock::date(&zone, judged.moment)?;
-    let days = parent_starts.days_since(sent);
-    let result = if i64::from(needed) <= days { Finding::Met } else { Finding::Broken };
-    act.find(
-        &rules::R86,
-        result,
-        [
-            ("sent", sent.to_string().into()),
-            ("clock", judged.word.into()),
-            meeting::days_fact(days),
-            ("days_needed", needed.into()),
-            ("parent_starts", parent_starts.to_string().into()),
-        ],
-    );
+    Addressed::near(act, parent_starts)?.find(act, (&rules::R86, needed), (sent, judged.word), Finding::Broken);
     Ok(sent)
 }
 

@@ -9,11 +9,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     act::{Act, Stop, clock, definition::record_types},
     deliverable::{self, challenge},
-    meeting,
+    meeting::plan::Addressed,
     record::{DeliverableRefusal, GroupRefusal, RecordRefusal},
     rules,
     state::{Deliverable, DeliverableStanding, Roster, correction::granting},
-    values::{Label, Text, Title},
+    values::{Edition, Label, Text, Title},
 };
 
 record_types! {
@@ -99,7 +99,8 @@ pub(crate) fn transmit(act: &mut Act<'_>) -> Result<(), Stop> {
     let at = act.record().at;
     let judged = clock::attested(act, &zone, at)?;
     let sent = clock::date(&zone, judged.moment)?;
-    let days = body.parent_starts.0.days_since(sent);
+    let addressed = Addressed::near(act, body.parent_starts.0)?;
+    let days = addressed.starts.days_since(sent);
     let mut are_waived = true;
     for number in &body.deliverables {
         let subject = act.deliverable_subject(&number.0)?;
@@ -116,22 +117,8 @@ pub(crate) fn transmit(act: &mut Act<'_>) -> Result<(), Stop> {
         act.put(subject, deliverable);
     }
     let needed = act.parameters()?.transmission_days;
-    let result = match (i64::from(needed) <= days, are_waived) {
-        (true, _) => Finding::Met,
-        (false, true) => Finding::Waived,
-        (false, false) => Finding::Broken,
-    };
-    act.find(
-        &rules::R110,
-        result,
-        [
-            ("sent", sent.to_string().into()),
-            ("clock", judged.word.into()),
-            meeting::days_fact(days),
-            ("days_needed", needed.into()),
-            ("parent_starts", body.parent_starts.to_string().into()),
-        ],
-    );
+    let if_short = if are_waived { Finding::Waived } else { Finding::Broken };
+    addressed.find(act, (&rules::R110, needed), (sent, judged.word), if_short);
     act.find(&rules::R111, Finding::Met, [("deliverables", body.deliverables.len().into())]);
     find_list(act)
 }
@@ -173,8 +160,9 @@ pub(crate) fn dispose(act: &mut Act<'_>) -> Result<(), Stop> {
         return Err(deliverable::step(body.deliverable.0, &deliverable).into());
     }
     if body.outcome == ParentOutcome::Returned {
-        // What comes back is to be agreed anew.
+        // What comes back is to be agreed anew, and sent in time for another meeting.
         deliverable::put_back(&mut deliverable);
+        deliverable.waivers.retain(|grant| !(act.since(Edition::Two) && grant.rule == rules::R110.id));
     }
     deliverable.standing = match body.outcome {
         ParentOutcome::Acknowledged => DeliverableStanding::Transmitted,

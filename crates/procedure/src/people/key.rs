@@ -186,8 +186,7 @@ fn check_signer(act: &mut Act<'_>, who: &Name, holder: &Holder) -> Result<(), St
 /// An organisation that has no key yet gets its first one from the secretariat, unless it runs a validator.
 fn check_alone(act: &mut Act<'_>, who: &Name, holder: &Holder) -> Result<(), Stop> {
     let Holder::Organization(_, organization) = holder else { return Ok(()) };
-    if act.context().edition < Edition::Two || (organization.keys.periods().is_empty() && !runs_a_validator(act, who)?)
-    {
+    if !act.since(Edition::Two) || (organization.keys.periods().is_empty() && !runs_a_validator(act, who)?) {
         return Ok(());
     }
     Err(RecordRefusal::OneKey(who.clone()).into())
@@ -304,7 +303,7 @@ fn check_confirmation(act: &mut Act<'_>, body: &KeyRecover, participant: &Partic
         // The secretariat gives a first key alone, and a thief of its key would confirm with that one.
         let first = keys.periods().first().map(|period| period.from.0);
         let is_newer = participant.keys.periods().last().map(|period| period.from.0) < first;
-        let is_doubtful = is_newer && Edition::Two <= act.context().edition;
+        let is_doubtful = is_newer && act.since(Edition::Two);
         could_confirm = (keys.is_held() && !is_secretariat && !is_doubtful).then_some(organization);
     }
     match (act.signed_as(Capacity::Organization), could_confirm) {
@@ -315,7 +314,7 @@ fn check_confirmation(act: &mut Act<'_>, body: &KeyRecover, participant: &Partic
             Err(RecordRefusal::SignerMissing { record_type: act.record_type(), needed }.into())
         }
         // The secretariat and whoever holds the new key may be one.
-        (None, None) if Edition::Two <= act.context().edition => {
+        (None, None) if act.since(Edition::Two) => {
             Err(RecordRefusal::SignerMissing { record_type: act.record_type(), needed: Capacity::Parent }.into())
         }
         (None, None) => {

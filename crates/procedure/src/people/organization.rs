@@ -15,7 +15,10 @@ use crate::{
         refusal::{Refusal, record::RecordRefusal},
     },
     rules,
-    state::people::{Category, Keys, Organization},
+    state::{
+        Annex,
+        people::{Category, Keys, Organization},
+    },
     values::{
         edition::Edition,
         text::{Country, Text, Title},
@@ -82,7 +85,7 @@ pub(crate) fn register(act: &mut Act<'_>) -> Result<(), Stop> {
         Some(_) => return Err(RecordRefusal::AlreadyRecorded(subject).into()),
     };
     // Whoever gives the founders their first keys could otherwise become the operators' quorum.
-    if body.key.is_some() && Edition::Two <= act.context().edition && key::runs_a_validator(act, &body.id.0)? {
+    if body.key.is_some() && act.since(Edition::Two) && key::runs_a_validator(act, &body.id.0)? {
         return Err(RecordRefusal::OneKey(body.id.0).into());
     }
     let related: BTreeSet<_> = body.related.iter().cloned().collect();
@@ -90,7 +93,10 @@ pub(crate) fn register(act: &mut Act<'_>) -> Result<(), Stop> {
         return Err(RecordRefusal::List { field: "related" }.into());
     }
     let keys = body.key.map_or(keys, |key| Keys::new(&key.0, act.time()));
-    act.find(&rules::R21, Finding::Met, [("country", body.country.to_string().into())]);
+    // Where an organisation has its seat keeps nobody from taking part.
+    let is_outside = act.since(Edition::Two) && !Annex::default().admits(&body.country);
+    let (result, fact) = if is_outside { (Finding::Noted, "no_member") } else { (Finding::Met, "country") };
+    act.find(&rules::R21, result, [(fact, body.country.to_string().into())]);
     act.put(
         subject,
         Organization {

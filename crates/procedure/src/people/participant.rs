@@ -18,7 +18,10 @@ use crate::{
         meeting::Roster,
         people::{Category, Ending, IdentityField, Keys, Organization, Participant},
     },
-    values::text::{Country, Pid, Text, words},
+    values::{
+        Edition,
+        text::{Country, Pid, Text, words},
+    },
 };
 
 record_types! {
@@ -33,7 +36,7 @@ record_types! {
 /// Body of `participant.enroll`.
 ///
 /// There is no field for a name, an address or anything else that identifies a
-/// person, and fields that are not listed here are refused (Annex 2).
+/// person, and fields that are not listed here are refused (rule R20).
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct ParticipantEnroll {
@@ -97,6 +100,9 @@ pub(crate) fn enroll(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     if body.country.0.is_nobody_s() {
         return Err(GroupRefusal::NoCountry(body.country.0).into());
+    }
+    if act.since(Edition::Two) && !act.annex()?.admits(&body.country) {
+        return Err(GroupRefusal::NoMember(body.country.0).into());
     }
     if act.signed_as(Capacity::NewKey).is_some() {
         act.check_new_key(body.pid.0.as_name(), &body.key.0)?;

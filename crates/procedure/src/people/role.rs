@@ -8,6 +8,7 @@ use crate::{
     act::{Act, Stop, definition::record_types},
     group::working_group,
     meeting::basis::{Decision, find_basis, find_group_decision},
+    people::presence,
     record::{
         capacity::Capacity,
         refusal::{Refusal, group::GroupRefusal, record::RecordRefusal},
@@ -19,7 +20,10 @@ use crate::{
         meeting::Meeting,
         people::{Basis, Decider, Duties, Holder, Organization, Participant, Role},
     },
-    values::text::{Label, Number, Pid, Text},
+    values::{
+        Edition,
+        text::{Label, Number, Pid, Text},
+    },
 };
 
 record_types! {
@@ -209,6 +213,7 @@ pub(crate) fn appoint(act: &mut Act<'_>) -> Result<(), Stop> {
 }
 
 fn add(act: &mut Act<'_>, path: &str, holder: Holder) -> Result<(), Stop> {
+    presence::check_present(act, &holder.who.0)?;
     let subject = act.subject(path)?;
     let mut role = act.load::<Role>(&subject)?.unwrap_or_default();
     if role.is_held_by(&holder.who.0, holder.from.0) {
@@ -384,7 +389,8 @@ fn find_vice_chair(act: &mut Act<'_>, body: &RoleAppoint) -> Result<(), Stop> {
     let at_first = match &body.decision.meeting {
         Some(meeting) => {
             let subject = act.meeting_subject(&meeting.0)?;
-            Some(act.require::<Meeting>(&subject)?.starts.date) == begins
+            let meeting = act.require::<Meeting>(&subject)?;
+            Some(meeting.starts.date) == begins && (meeting.is_of_group() || !act.since(Edition::Two))
         }
         None => false,
     };

@@ -57,6 +57,8 @@ pub struct About {
     pub several: Option<Capacity>,
     /// Whether it is work of the group, which is done within its lifetime (rule R07).
     pub is_work: bool,
+    /// The edition from which on it is such work, where an earlier one overlooks that.
+    pub work_since: Option<Edition>,
     /// Until when a group takes it (rules R06 and R99).
     pub until: Until,
     /// Whether it says what a node has done or holds, so that a node may sign it.
@@ -79,6 +81,7 @@ impl About {
         later: None,
         several: None,
         is_work: false,
+        work_since: None,
         until: Until::Closure,
         is_attestation: false,
         is_restricted: false,

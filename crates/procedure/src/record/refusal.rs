@@ -9,7 +9,7 @@ use crate::{
         Category, DeliverableRefusal, GroupRefusal, MeetingRefusal, RecordRefusal, ValidatorRefusal,
         refusal::ground::Ground,
     },
-    rules::rule::Rule,
+    rules::{citation::Citations, rule::Rule},
 };
 
 pub mod deliverable;
@@ -41,6 +41,10 @@ pub enum Refusal {
     /// Of a record about the validators.
     #[error(transparent)]
     Validator(#[from] ValidatorRefusal),
+
+    /// One of these, where another clause is cited than edition 1 cites.
+    #[error("{0}")]
+    Cited(Box<Self>, String),
 }
 
 impl Refusal {
@@ -51,6 +55,7 @@ impl Refusal {
             Self::Meeting(refusal) => refusal.ground(),
             Self::Deliverable(refusal) => refusal.ground(),
             Self::Validator(refusal) => refusal.ground(),
+            Self::Cited(refusal, _) => refusal.ground(),
         }
     }
 
@@ -61,7 +66,13 @@ impl Refusal {
 
     /// The clause of that rule, with its edition.
     pub fn clause(&self) -> String {
-        self.rule().cite()
+        if let Self::Cited(_, clause) = self { clause.clone() } else { Citations::First.cite(self.rule()).0 }
+    }
+
+    /// The same refusal with the clause that these citations give it.
+    pub fn cited(self, citations: &Citations) -> Self {
+        let (clause, _) = citations.cite(self.rule());
+        if clause == self.clause() { self } else { Self::Cited(Box::new(self), clause) }
     }
 
     /// A stable word for programs.
@@ -82,6 +93,7 @@ impl Refusal {
             Self::Meeting(refusal) => refusal.remedy(),
             Self::Deliverable(refusal) => refusal.remedy(),
             Self::Validator(refusal) => refusal.remedy(),
+            Self::Cited(refusal, _) => refusal.remedy(),
         }
     }
 }

@@ -60,6 +60,10 @@ pub struct Rule {
     pub severity: Severity,
     /// Who may waive it.
     pub waiver: Waiver,
+    /// What edition 1 cites for it, where that is something else: its outcomes hold those words for ever.
+    pub first: Option<&'static str>,
+    /// Whether every rule set states its measure, such as the twelve days.
+    pub is_stated: bool,
 }
 
 impl Rule {
@@ -86,11 +90,21 @@ impl Rule {
             source: Source::Ledger,
             severity: Severity::Hard,
             waiver: Waiver::Nobody,
+            first: None,
+            is_stated: false,
         }
     }
 
     pub(crate) const fn from(self, clause: &'static str, edition: &'static str) -> Self {
         Self { clause, edition, source: Source::Binding, ..self }
+    }
+
+    pub(crate) const fn first(self, citation: &'static str) -> Self {
+        Self { first: Some(citation), ..self }
+    }
+
+    pub(crate) const fn stated(self) -> Self {
+        Self { is_stated: true, ..self }
     }
 
     pub(crate) const fn analogy(self) -> Self {

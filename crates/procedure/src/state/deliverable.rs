@@ -414,6 +414,13 @@ pub struct PositionState {
     pub organization: Option<Text<Name>>,
 }
 
+/// A position that gave way to an objection.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Replaced {
+    /// The objection.
+    pub by: Text<Number>,
+}
+
 /// The proposals of a group.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ProposalRegister {

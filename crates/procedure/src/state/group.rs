@@ -47,7 +47,7 @@ pub struct Group {
     pub parent_meets: Option<Text<Date>>,
     /// The lifetime, which the first meeting begins.
     pub lifetime: Option<Lifetime>,
-    /// The meetings at a place that are the first one or could become it.
+    /// The meetings that are the first one or could become it.
     pub first_meetings: Vec<Candidate>,
     /// The record of its conclusion.
     pub conclusion: Option<Text<Digest>>,

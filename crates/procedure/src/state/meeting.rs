@@ -226,7 +226,7 @@ pub struct Event {
     pub outcome: Option<Text<Digest>>,
 }
 
-/// A meeting at a place that is the group's first, or becomes it if those before it move or are cancelled.
+/// A meeting that is the group's first, or becomes it if those before it move or are cancelled.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Candidate {
     /// The meeting.

@@ -475,3 +475,14 @@ impl SpareKeys {
         self.waiting.as_ref().filter(|waiting| waiting.from.is_none_or(|from| time < from.0))
     }
 }
+
+/// The last time that somebody left the group.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Leave {
+    /// When, by ledger time.
+    pub left: Text<Moment>,
+    /// Whether they said so themselves.
+    pub is_own: bool,
+    /// When they came back.
+    pub returned: Option<Text<Moment>>,
+}

@@ -13,6 +13,7 @@ use plenary_core::{
     record::{NAMESPACE, RecordFile},
     signature::sign,
     subject::Subject,
+    time::Moment,
 };
 use plenary_procedure::{
     act::context::{Applied, Context},
@@ -86,6 +87,10 @@ impl States {
 #[derive(Clone)]
 pub(crate) struct Bench {
     states: States,
+    /// The edition that judges whatever is activated; outcomes then tell what they cite.
+    pub(crate) edition: Option<Edition>,
+    /// The time of the last record.
+    time: Moment,
     /// The id of the last record of each type.
     last: BTreeMap<String, Digest>,
     /// The fields that name a subject whose chain the record did not join.
@@ -128,7 +133,14 @@ fn check_reach(file: &RecordFile, applied: &Applied) {
 impl Bench {
     pub(crate) fn new() -> Self {
         let states = States { states: genesis_states(&genesis()).into_iter().collect(), ..States::default() };
-        Self { states, last: BTreeMap::new(), left_out: BTreeSet::new(), unnoticed: BTreeSet::new() }
+        Self {
+            states,
+            edition: None,
+            time: genesis().time,
+            last: BTreeMap::new(),
+            left_out: BTreeSet::new(),
+            unnoticed: BTreeSet::new(),
+        }
     }
 
     /// Applies the record of one line, and says what came of it; or shows what the ledger holds.
@@ -139,7 +151,9 @@ impl Bench {
         let (file, context) = compose(line, &self.last, &|key, line| sign(&secret(key), line, NAMESPACE).unwrap());
         let activations = Activations::subject().and_then(|subject| self.states.states.get(&subject).cloned());
         let activations = activations.and_then(Activations::take).unwrap_or_default();
-        let context = Context { edition: activations.edition_at(context.time, Edition::NEWEST).unwrap(), ..context };
+        let edition = self.edition.unwrap_or_else(|| activations.edition_at(context.time, Edition::NEWEST).unwrap());
+        let context = Context { edition, ..context };
+        self.time = context.time;
         self.apply(&file, &context)
     }
 
@@ -151,7 +165,12 @@ impl Bench {
             None => subject.to_owned(),
         };
         let subject = Subject::parse(&subject).unwrap();
-        let state = serde_json::to_value(&self.states.states[&subject]).unwrap();
+        let mut state = self.states.states[&subject].clone();
+        if let (SubjectState::Contribution(held), Some(Edition::Two)) = (&mut state, self.edition) {
+            let mut read = |path: &str| self.states.state(&Subject::parse(&format!("fg-dlt/{path}")).unwrap());
+            *held = held.clone().placed(self.time, &mut read).unwrap();
+        }
+        let state = serde_json::to_value(state).unwrap();
         let held = state.as_object().unwrap().values().next().unwrap();
         let found = held.pointer(&format!("/{}", field.replace('.', "/"))).unwrap();
         let records = self.states.lengths[&subject];
@@ -166,6 +185,8 @@ impl Bench {
             self.unnoticed.extend(omissions::unnoticed((file, context), &self.states, joined, &asked.take()));
         }
         check_form(file, &applied);
+        let edition = self.edition;
+        let cites = |clause: &str| edition.map(|_| format!(" cites=\"{clause}\"")).unwrap_or_default();
         match applied {
             Ok(applied) => {
                 let changed: Vec<&Subject> = applied.changes.iter().map(|(subject, _)| subject).collect();
@@ -175,11 +196,8 @@ impl Bench {
                 let number = applied.number.as_ref().map(|number| format!(" {number}")).unwrap_or_default();
                 let mut lines = vec![format!("accepted{number}")];
                 for finding in &applied.findings {
-                    assert_eq!(
-                        plenary_procedure::rules::rule::Rule::find(&finding.rule).unwrap().cite(),
-                        finding.clause
-                    );
-                    lines.push(format!("{} {}{}", finding.rule, finding.result.as_str(), facts(&finding.facts)));
+                    let (facts, cites) = (facts(&finding.facts), cites(&finding.clause));
+                    lines.push(format!("{} {}{facts}{cites}", finding.rule, finding.result.as_str()));
                 }
                 let joined: BTreeSet<Subject> = applied.subjects.iter().cloned().collect();
                 self.states.take(file, context, applied);
@@ -190,7 +208,8 @@ impl Bench {
             Err(ApplyError::Refused(refusal)) => {
                 let (rule, reason) = (refusal.rule().id, refusal.reason());
                 let message = names(&refusal.to_string());
-                format!("refused {rule} {reason} {}\n{message}\n-> {}", refusal.category().code(), refusal.remedy())
+                let (code, cites) = (refusal.category().code(), cites(&refusal.clause()));
+                format!("refused {rule} {reason} {code}{cites}\n{message}\n-> {}", refusal.remedy())
             }
             Err(ApplyError::View(error)) => match error {},
         }

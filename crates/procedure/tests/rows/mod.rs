@@ -161,6 +161,7 @@ fn meaning(last: &BTreeMap<String, Digest>, path: &str, text: &str) -> Value {
             .map(|number| serde_json::json!({"contribution": number, "reason": document("reason")}))
             .collect(),
         Some(("refs", records)) => entries(records).map(|record| reference(last, &record)).collect(),
+        Some(("days", days)) => entries(days).map(|day| samples::planned(&day)).collect(),
         Some(("departs", rule)) => serde_json::json!([{"rule": rule, "reason": "notice"}]),
         Some(("items", numbers)) => samples::items(meaning(last, "", &format!("list:{numbers}"))),
         Some(("list", "")) => Value::Array(vec![]),
@@ -296,7 +297,7 @@ pub(crate) fn document(name: &str) -> Document {
 }
 
 /// Splits at spaces that are not in quotation marks.
-fn words(line: &str) -> Vec<String> {
+pub(crate) fn words(line: &str) -> Vec<String> {
     let (mut words, mut word, mut quoted) = (Vec::new(), String::new(), false);
     for character in line.chars() {
         match character {

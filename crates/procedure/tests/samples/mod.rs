@@ -65,6 +65,11 @@ pub(crate) fn items(documents: Value) -> Value {
     json!([{"item": "1", "title": "Opening"}, {"item": "4.2", "title": "Use cases", "documents": documents}])
 }
 
+/// A meeting of one day in a plan.
+pub(crate) fn planned(day: &str) -> Value {
+    json!({"from": day, "to": day, "title": "Geneva"})
+}
+
 /// The sample of a type.
 #[expect(clippy::too_many_lines, reason = "one sample for each type")]
 pub(crate) fn body(record_type: &str) -> Value {
@@ -111,6 +116,12 @@ pub(crate) fn body(record_type: &str) -> Value {
         }),
         "record.void" => json!({"reason": "mistake"}),
         "record.rescind" | "title.correct" | "zone.renew" => json!({}),
+        "participant.leave" | "participant.return" => json!({"participant": who("anna")}),
+        "relation.record" => json!({"bodies": ["SG17", "SG20"], "kind": "close-collaboration"}),
+        "meeting.plan" => json!({"meetings": [planned("2017-10-17")], "decision": decision()}),
+        "parent.plan" => json!({"meetings": [planned("2019-09-23"), planned("2020-02-10")]}),
+        "workitem.assign" => json!({"deliverable": "D1.1"}),
+        "document.share" => json!({"with": "FG DPM", "number": "DPM-I-012"}),
         "organization.register" => json!({
             "id": "caict", "title": "CAICT", "country": "CN", "category": "sector-member",
         }),

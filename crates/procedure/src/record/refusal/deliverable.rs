@@ -15,6 +15,14 @@ pub(crate) const DECLARED: &str = "has declared an interest in";
 /// Why a record about a deliverable, a call or what follows it is refused.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
 pub enum DeliverableRefusal {
+    /// A text would be approved without the group.
+    #[error("the level {0} is no agreement of the group")]
+    NoConsensus(&'static str),
+
+    /// An objector states another position.
+    #[error("objection {0} is your position")]
+    Objecting(Number),
+
     /// The deliverable is not at the step that this needs.
     #[error("deliverable {number} is {standing}")]
     DeliverableStep {
@@ -291,6 +299,8 @@ impl DeliverableRefusal {
             Self::RulesetChanged(_) => Ground::new("ruleset_changed", &rules::R04, Category::Rule),
             Self::GroundsMissing(_) => Ground::new("grounds_missing", &rules::R102, Category::Rule),
             Self::ObjectionStep { .. } => Ground::new("objection_step", &rules::L09, Category::Rule),
+            Self::NoConsensus(_) => Ground::new("no_consensus", &rules::R115, Category::Rule),
+            Self::Objecting(_) => Ground::new("objecting", &rules::R117, Category::Conflict),
             Self::ObjectionOpen(_) => Ground::new("objection_open", &rules::R103, Category::Rule),
             Self::AnswerAwaited { .. } => Ground::new("answer_awaited", &rules::R103, Category::Rule),
             Self::ObjectionUpheld(_) => Ground::new("objection_upheld", &rules::R103, Category::Rule),
@@ -342,6 +352,10 @@ impl DeliverableRefusal {
                 "state the clause, the reasons, and the change that would resolve it, or that none would"
             }
             Self::ObjectionStep { .. } => "see where the objection stands",
+            Self::NoConsensus(_) => {
+                "state unanimity, unopposed or consensus if there was that, or else that it is not approved"
+            }
+            Self::Objecting(_) => "withdraw it first, if you object no more",
             Self::ObjectionOpen(_) => {
                 "dispose of it with a reason, or let the objector withdraw it; nothing is agreed before"
             }

@@ -12,6 +12,14 @@ use crate::{
 /// Why a record about a group, its people or its rules is refused.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
 pub enum GroupRefusal {
+    /// Somebody has left the group.
+    #[error("{0} has left the group")]
+    Left(Name),
+
+    /// A country is no member.
+    #[error("{0} is not the code of a member of ITU")]
+    NoMember(Country),
+
     /// A renewal of the offsets renews nothing.
     #[error("the table is of another zone than the group's, or adds nothing to it")]
     NoRenewal,
@@ -182,7 +190,8 @@ impl GroupRefusal {
             Self::OpenItemMissing(_) => Ground::new("open_item_missing", &rules::R06, Category::Rule),
             Self::GroupConcluded(_) => Ground::new("group_concluded", &rules::R06, Category::Rule),
             Self::GroupClosed(_) => Ground::new("group_closed", &rules::R99, Category::Rule),
-            Self::NoCountry(_) => Ground::new("no_country", &rules::R21, Category::Rule),
+            Self::Left(_) => Ground::new("has_left", &rules::R28, Category::Role),
+            Self::NoCountry(_) | Self::NoMember(_) => Ground::new("no_country", &rules::R21, Category::Rule),
             Self::Correction(_) => Ground::new("wrong_correction", &rules::R90, Category::Rule),
             Self::CorrectedElsewhere(_) => Ground::new("corrected_elsewhere", &rules::R91, Category::Conflict),
             Self::NotVoidable(_) => Ground::new("not_voidable", &rules::R92, Category::Rule),
@@ -219,6 +228,10 @@ impl GroupRefusal {
             }
             Self::GroupClosed(_) => {
                 "record a correction, an erasure or a key; other work belongs to the parent group or to another group"
+            }
+            Self::Left(_) => "let them sign a record participant.return first",
+            Self::NoMember(_) => {
+                "state the Member State by its two letters (ISO 3166-1), also for a territory of it; the parent group adds a country with ruleset.annex"
             }
             Self::NoCountry(_) => "state the country that the person is from by its two letters (ISO 3166-1)",
             Self::Correction(_) => "name a field that the original has, and another value of the same kind",

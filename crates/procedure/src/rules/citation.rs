@@ -1,0 +1,57 @@
+//! What is cited for a rule: that depends on the edition of the rules, and on the terms that bind the group.
+
+use std::collections::BTreeMap;
+
+use crate::{
+    rules::{
+        self,
+        rule::{Rule, Source},
+    },
+    values::{Text, Title},
+};
+
+/// Where citations come from.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum Citations {
+    /// Edition 1, which cites FG DLT's terms to every group.
+    First,
+    /// A later edition, outside any group.
+    Ledger,
+    /// A later edition, in a group with these terms.
+    Terms {
+        /// Their title.
+        title: Text<Title>,
+        /// Their edition.
+        edition: Text<Title>,
+        /// Their clause for each rule that has one.
+        clauses: BTreeMap<String, Text<Title>>,
+    },
+}
+
+impl Citations {
+    /// What is cited for a rule, and how that bears on the group.
+    pub fn cite(&self, rule: &Rule) -> (String, Source) {
+        let own = match self {
+            Self::First => return first(rule),
+            Self::Ledger => None,
+            Self::Terms { title, edition, clauses } => {
+                let clause = clauses.get(rule.id).or_else(|| rule.is_stated.then_some(title));
+                clause.map(|clause| format!("{clause} ({edition})"))
+            }
+        };
+        match (own, rule.source) {
+            (Some(own), _) => (own, Source::Binding),
+            // Nobody has said that the group's terms ask for it.
+            (None, Source::Binding) => (rules::L01.cite(), Source::Ledger),
+            (None, source) => (rule.cite(), source),
+        }
+    }
+}
+
+fn first(rule: &Rule) -> (String, Source) {
+    match rule.first {
+        Some(first) if first.ends_with("by analogy") => (first.to_owned(), Source::Analogy),
+        Some(first) => (first.to_owned(), Source::Binding),
+        None => (rule.cite(), rule.source),
+    }
+}
