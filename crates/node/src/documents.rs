@@ -21,7 +21,10 @@ use plenary_core::{
 };
 use plenary_net::PeerName;
 use plenary_procedure::state::contribution::Visibility;
-use plenary_rpc::view::{DocumentCounts, DocumentView};
+use plenary_rpc::{
+    documents::readable::{Readable, are_lists_apart},
+    view::{DocumentCounts, DocumentView, View as LedgerView},
+};
 use plenary_shelf::Shelf;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
@@ -143,7 +146,22 @@ impl Documents {
         let schedule = self.shared.schedule();
         let seats = schedule.current.seats.iter();
         let names = seats.filter(|seat| holders.contains(&seat.peer)).map(|seat| seat.validator.name.clone());
-        Ok(DocumentView { named: named.collect(), is_erased, awaited, holders: names.collect(), is_beyond_share })
+        let (named, holders) = (named.collect(), names.collect());
+        Ok(DocumentView { named, is_erased, awaited, holders, is_beyond_share, kept_by_others: Vec::new() })
+    }
+
+    /// The validators that keep a list with names, if that is what `named` name and this node is not among them.
+    ///
+    /// There may be no such validator: then the list stays at the node that the secretariat sends it to.
+    pub(crate) fn kept_by_others(&self, ledger: &dyn LedgerView, digest: &Digest, named: &[u64]) -> Option<Vec<Name>> {
+        if !are_lists_apart(ledger).ok()? {
+            return None;
+        }
+        let keepers = Readable::find(ledger, digest, named, self.default_readers).ok()??.keepers(ledger).ok()??;
+        let schedule = self.shared.schedule();
+        let theirs = || schedule.current.seats.iter().filter(|seat| keepers.contains(&seat.validator.organization));
+        let is_own = theirs().any(|seat| self.shared.is_own(seat));
+        (!is_own).then(|| theirs().map(|seat| seat.validator.name.clone()).collect())
     }
 
     /// Whether the ledger has erased a document, which is then given to nobody; it may still be here.

@@ -214,7 +214,7 @@ fn start_tasks(
     let attestations =
         entrusted.attestor.map(|attestor| Attestations::new(attestor, Arc::clone(documents), node.clone()));
     let mut tasks = JoinSet::new();
-    let maintenance = DocumentMaintenance::new(Arc::clone(documents), attestations);
+    let maintenance = DocumentMaintenance::new(Arc::clone(documents), node.clone(), attestations);
     tasks.spawn(maintenance.run(Arc::clone(&exchange), stop.clone()));
     if let Some(requests) = requests {
         tasks.spawn(exchange.run(requests));

@@ -301,7 +301,8 @@ impl View for NodeView {
     fn document(&self, digest: &Digest) -> Result<DocumentView, ViewError> {
         let found = self.documents.describe(digest).map_err(unreadable)?;
         let own = self.shared.seat().filter(|_| self.documents.shelf.size(digest).is_some());
-        Ok(DocumentView { holders: found.holders.into_iter().chain(own).collect(), ..found })
+        let kept_by_others = self.documents.kept_by_others(self, digest, &found.named).unwrap_or_default();
+        Ok(DocumentView { holders: found.holders.into_iter().chain(own).collect(), kept_by_others, ..found })
     }
 
     fn naming(&self, digest: &Digest, from: u64, limit: usize) -> Result<Vec<u64>, ViewError> {

@@ -21,6 +21,7 @@ pub use crate::methods::{
         liaison::Liaison,
         organization::Organization,
         participant::{ErasedLine, ErasureLine, KeyLine, Participant},
+        plans::{PlannedLine, Plans, RelationLine, TaskLine},
         report::{ParentReports, ProgressLine},
         role::{Holder, Role},
         rule::{Rule, WaiverLine},

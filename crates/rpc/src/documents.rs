@@ -307,6 +307,10 @@ impl Documents {
         if self.shelf.size(digest).is_some() {
             return Ok(None);
         }
+        if let Some(keeper) = known.kept_by_others.first() {
+            let message = format!("the document has people's names, and is not kept here: the node {keeper} takes it");
+            return Err(refusal(StatusCode::FORBIDDEN, Fault::new(Reason::NOT_A_KEEPER, message)));
+        }
         if known.is_beyond_share {
             let message = "the documents of the organisation that it comes from use up their share of the room";
             return Err(refusal(StatusCode::INSUFFICIENT_STORAGE, Fault::new(Reason::NO_ROOM, message)));

@@ -14,6 +14,7 @@ pub mod json;
 pub mod limits;
 mod methods;
 pub mod openrpc;
+pub mod participation;
 mod paths;
 pub mod reader;
 pub mod reason;

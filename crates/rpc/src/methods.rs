@@ -49,6 +49,7 @@ pub(crate) fn all() -> Vec<Method> {
     methods.extend(organization::methods());
     methods.extend(terms::methods());
     methods.extend(calendar::methods());
+    methods.extend(group::plans::methods());
     methods.extend(noun::methods::<Participant>());
     methods.extend(activity::methods());
     methods.extend(noun::methods::<WorkingGroup>());

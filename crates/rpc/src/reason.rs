@@ -165,6 +165,9 @@ reasons! {
     /// The document is not for this reader.
     NOT_A_READER = 1002, "not_a_reader", "documents: who may read follows from the record that names it",
         "ask the secretariat, or who submitted it";
+    /// The document is for other nodes.
+    NOT_A_KEEPER = 1002, "not_a_keeper", "documents: lists with names stay with the secretariat and the parent group",
+        "send it to a node of either: plenary document put FILE --node URL";
     /// The document was erased.
     DOCUMENT_ERASED = 1005, "document_erased", "R61: a text that must go gives way to another",
         "ask for the text that stands in its place";

@@ -324,6 +324,8 @@ pub struct DocumentView {
     pub holders: Vec<Name>,
     /// Whether it is not taken, since its organisation's documents use up their share of the room.
     pub is_beyond_share: bool,
+    /// The validators that keep it, if it is a list with names and this node is not among them.
+    pub kept_by_others: Vec<Name>,
 }
 
 /// How many documents the ledger names.

@@ -15,7 +15,10 @@ use plenary_core::{
 };
 use plenary_net::{Event as NetEvent, Handle, Misbehaviour, PeerName, QueryId, RequestKind, limits};
 use plenary_procedure::state::contribution::Visibility;
-use plenary_rpc::{documents::readable::Readable, view::View};
+use plenary_rpc::{
+    documents::readable::{Readable, are_lists_apart},
+    view::View,
+};
 use serde::{Deserialize, Serialize};
 use tokio::{
     sync::{mpsc, oneshot},
@@ -24,7 +27,7 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use crate::documents::Documents;
+use crate::documents::{Documents, MENTIONS_MAX};
 
 /// Documents that are asked for at once; a question about so many fits a request.
 pub(crate) const ASKED_MAX: usize = 100;
@@ -150,18 +153,24 @@ impl DocumentExchange {
         }
     }
 
-    /// Validators keep every document for the group; a node without a seat gets what everybody may read.
+    /// Validators keep the documents for the group, but for lists with names; a node without a seat gets what everybody may read.
     fn may_have(&self, peer: PeerName, digest: &Digest) -> bool {
         if self.documents.is_erased(digest).unwrap_or(true) {
             return false;
         }
         let schedule = self.documents.shared.schedule();
-        if schedule.epochs().any(|epoch| epoch.seats.iter().any(|seat| seat.peer == peer)) {
+        let seat = schedule.epochs().flat_map(|epoch| epoch.seats.iter()).find(|seat| seat.peer == peer);
+        if seat.is_some() && matches!(are_lists_apart(&*self.view), Ok(false)) {
             return true;
         }
-        let Ok(described) = self.documents.describe(digest) else { return false };
-        let readable = Readable::find(&*self.view, digest, &described.named, self.documents.default_readers);
-        readable.ok().flatten().is_some_and(|readable| readable.visibility == Visibility::Public)
+        // What no record names here yet may be such a list.
+        let Ok(named) = self.documents.naming(digest, 0, MENTIONS_MAX) else { return false };
+        let readable = Readable::find(&*self.view, digest, &named, self.documents.default_readers);
+        let Ok(Some(readable)) = readable else { return false };
+        match (seat, readable.keepers(&*self.view)) {
+            (Some(seat), Ok(keepers)) => keepers.is_none_or(|keepers| keepers.contains(&seat.validator.organization)),
+            (None, _) | (_, Err(_)) => readable.visibility == Visibility::Public,
+        }
     }
 }
 

@@ -13,7 +13,10 @@ use std::{
 
 use plenary_core::{genesis::Clock, hash::Digest, record::Name, time::Moment};
 use plenary_procedure::execute::Base as _;
-use plenary_rpc::{limits, view::DocumentCounts};
+use plenary_rpc::{
+    limits,
+    view::{DocumentCounts, View as LedgerView},
+};
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 use tokio::{
     sync::watch,
@@ -74,6 +77,7 @@ struct Sweep {
 /// The task that looks after a node's documents.
 pub(crate) struct DocumentMaintenance {
     documents: Arc<Documents>,
+    ledger: Arc<dyn LedgerView>,
     wanted: VecDeque<Wanted>,
     sweep: Sweep,
     scrubber: Scrubber,
@@ -84,9 +88,14 @@ pub(crate) struct DocumentMaintenance {
 }
 
 impl DocumentMaintenance {
-    pub(crate) fn new(documents: Arc<Documents>, attestations: Option<Attestations>) -> Self {
+    pub(crate) fn new(
+        documents: Arc<Documents>,
+        ledger: Arc<dyn LedgerView>,
+        attestations: Option<Attestations>,
+    ) -> Self {
         Self {
             documents,
+            ledger,
             wanted: VecDeque::new(),
             sweep: Sweep::default(),
             scrubber: Scrubber::default(),
@@ -202,6 +211,7 @@ impl DocumentMaintenance {
                 Availability::Held => &mut self.sweep.counts.held,
                 Availability::Missing => &mut self.sweep.counts.missing,
                 Availability::Erased => &mut self.sweep.counts.erased,
+                Availability::Elsewhere => continue,
             };
             *count = count.saturating_add(1);
         }
@@ -229,9 +239,13 @@ impl DocumentMaintenance {
         let unreadable = |error: StoreError| error.to_string();
         let mentions = view.mentions(&digest, MENTIONS_MAX).map_err(unreadable)?;
         let erasure = Erasure::find(view, &mentions).map_err(unreadable)?;
+        let named: Vec<u64> = mentions.iter().map(|mention| mention.index).collect();
         let availability = match (&erasure, self.documents.shelf.size(&digest)) {
             (Some(_), _) => Availability::Erased,
             (None, Some(_)) => Availability::Held,
+            (None, None) if self.documents.kept_by_others(&*self.ledger, &digest, &named).is_some() => {
+                Availability::Elsewhere
+            }
             (None, None) => Availability::Missing,
         };
         let is_final = |erasure: &Erasure<'_>| erasure.destroyed_from <= view.head().time;
@@ -329,6 +343,8 @@ enum Availability {
     Held,
     Missing,
     Erased,
+    /// It is not here, and is not meant to be.
+    Elsewhere,
 }
 
 #[cfg(test)]

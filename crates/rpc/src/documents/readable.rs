@@ -9,7 +9,7 @@ use plenary_procedure::{
     document::edition::Edition,
     record::{Capacity, RecordType},
     state::{Group, Role, SubjectState, Visibility},
-    values::{Document, Pid, document},
+    values::{self, Document, Pid, document},
 };
 
 use crate::{challenge::Requester, fault::Fault, methods::subjects, view::View};
@@ -35,6 +35,8 @@ pub struct Readable {
     of: Vec<Name>,
     /// Whether an office signed it that reads every text.
     is_reader_s: bool,
+    /// Whether it is a list of people or a letter, or stands in for one.
+    has_names: bool,
 }
 
 impl Readable {
@@ -73,6 +75,14 @@ impl Readable {
         Ok(reader.group.is_none() && known.is_some_and(|(_, group)| is_its(&group)))
     }
 
+    /// The organisations whose validators alone keep it; none where every validator does.
+    pub fn keepers(&self, view: &dyn View) -> Result<Option<[Name; 2]>, Fault> {
+        let is_theirs = self.has_names && self.visibility == Visibility::Restricted && are_lists_apart(view)?;
+        let Some(group) = self.group.as_ref().filter(|_| is_theirs) else { return Ok(None) };
+        let known = subjects::state::<Group>(view, &format!("{group}/group"))?;
+        Ok(known.map(|(_, group)| [group.secretariat.0, group.parent.0]))
+    }
+
     fn of_entry(view: &dyn View, digest: &Digest, entry: &[u8], usual: Visibility) -> Result<Option<Self>, Fault> {
         let read = RecordEntry::split(entry).and_then(|parts| {
             Some((Record::from_line(line_of(parts.file)).ok()?, Outcome::from_line(parts.outcome).ok()?))
@@ -94,12 +104,19 @@ impl Readable {
             group: record.group.clone(),
             of: record.signers.iter().map(|signer| signer.who.clone()).chain(author).collect(),
             is_reader_s: is_signed_in(&record, &READERS),
+            has_names: record_type.about().is_restricted
+                || (record_type == RecordType::DOCUMENT_REDACT && record.body.contains_key("named_by")),
         }))
     }
 
     fn is_opened_by(&self, later: &Self) -> bool {
         self.group == later.group && (later.is_reader_s || later.of.iter().any(|who| self.of.contains(who)))
     }
+}
+
+/// Whether lists with names stay with the secretariat and the parent group: from edition 2 of the rules on.
+pub fn are_lists_apart(view: &dyn View) -> Result<bool, Fault> {
+    subjects::since(view, values::Edition::Two)
 }
 
 /// Whether an office of the group signed a record, and not members alone.

@@ -19,7 +19,7 @@ use crate::{
     json::{Hash, Number, Time, count, hash, small_word, text, texts, word},
     methods::{
         Arguments, CURSOR, Context, Folder, Found, Kind, LIMIT, Lookup, Method, MethodInfo, Page, Param, Reply, Shown,
-        group::{disclosure::PatentLine, rule::WaiverLine},
+        group::{disclosure::PatentLine, rule::WaiverLine, terms},
         ledger::{
             proof::{self, Dossier},
             record::{self, Choice, RecordLine},
@@ -319,7 +319,8 @@ fn in_the_way(deliverable: &state::Deliverable, lookup: &Lookup<'_>) -> Result<V
         | DeliverableStanding::Returned
         | DeliverableStanding::Discontinued => Vec::new(),
     };
-    Ok(refusals.into_iter().map(Obstacle::from).collect())
+    let citations = terms::citations(lookup.view, Some(lookup.group).filter(|_| !refusals.is_empty()))?;
+    Ok(refusals.into_iter().map(|refusal| refusal.cited(&citations).into()).collect())
 }
 
 fn of_approval(deliverable: &state::Deliverable, lookup: &Lookup<'_>) -> Result<Vec<Refusal>, Fault> {

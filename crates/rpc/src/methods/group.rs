@@ -3,7 +3,7 @@
 use plenary_core::{Digest, Name};
 use plenary_procedure::{
     correction::rescission,
-    state::{self, Activations, Guideline, Noun as _, Reports, Ruleset},
+    state::{self, Guideline, Noun as _, Reports, Ruleset},
     values::Edition,
 };
 use schemars::JsonSchema;
@@ -27,6 +27,7 @@ pub mod disclosure;
 pub mod liaison;
 pub mod organization;
 pub(crate) mod participant;
+pub(crate) mod plans;
 pub(crate) mod report;
 pub mod role;
 pub mod rule;
@@ -169,10 +170,7 @@ fn describe(view: &dyn View, name: &Name, group: state::Group) -> Result<Group, 
 
 /// When the group is closed that `closing` closes; none where the edition of the rules in force closes it at once.
 fn closes(view: &dyn View, closing: &Digest) -> Result<Option<Time>, Fault> {
-    let activations = subjects::state::<Activations>(view, "rules")?;
-    let time = view.head()?.time;
-    let edition = activations.map(|(_, activations)| activations.number_at(time));
-    if edition.is_none_or(|edition| edition == Edition::One.number()) {
+    if !subjects::since(view, Edition::Two)? {
         return Ok(None);
     }
     let entry = view.record_index(closing)?.map(|index| view.entry(index)).transpose()?.flatten();

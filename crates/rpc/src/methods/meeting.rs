@@ -159,10 +159,8 @@ fn participants(view: &dyn View, arguments: &Arguments) -> Result<Page<Registran
 fn documents(view: &dyn View, arguments: &Arguments) -> Result<Page<Contribution>, Fault> {
     let Found { group, id: meeting, .. } = noun::find::<state::Meeting>(view, arguments)?;
     let item = |id: &str, state: SubjectState| {
-        state::Contribution::take(state)
-            .filter(|contribution| contribution.meeting.0.as_str() == meeting)
-            .map(|contribution| contribution.describe(&Lookup { view, group: &group, id }))
-            .transpose()
+        let shown = state::Contribution::take(state).map(|held| held.describe(&Lookup { view, group: &group, id }));
+        Ok(shown.transpose()?.filter(|contribution| contribution.meeting == meeting))
     };
     subjects::page(view, arguments, Folder::prefix(&format!("{group}/contribution/")), item)
 }

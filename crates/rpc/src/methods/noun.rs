@@ -79,8 +79,13 @@ pub(crate) struct Lookup<'a> {
 impl Lookup<'_> {
     /// The state of a subject of the group.
     pub(crate) fn state<T: Noun>(&self, path: &str) -> Result<Option<T>, Fault> {
-        let found = subjects::state::<T>(self.view, &format!("{}/{path}", self.group))?;
-        Ok(found.map(|(_, state)| state))
+        Ok(self.any(path)?.and_then(T::take))
+    }
+
+    /// The same, of whatever kind it is.
+    pub(crate) fn any(&self, path: &str) -> Result<Option<SubjectState>, Fault> {
+        let Some(subject) = Subject::parse(&format!("{}/{path}", self.group)) else { return Ok(None) };
+        Ok(self.view.subject(&subject)?.map(|found| found.state))
     }
 }
 

@@ -1,7 +1,10 @@
 //! Finding subjects: which group is meant, and what stands under a name.
 
 use plenary_core::{Name, Subject};
-use plenary_procedure::state::{self, Noun, SubjectState};
+use plenary_procedure::{
+    state::{self, Noun, SubjectState},
+    values::Edition,
+};
 
 use crate::{
     fault::Fault,
@@ -51,6 +54,12 @@ pub(crate) fn state<T: Noun>(view: &dyn View, path: &str) -> Result<Option<(Subj
     };
     let found = view.subject(&subject)?.and_then(|found| T::take(found.state));
     Ok(found.map(|state| (subject, state)))
+}
+
+/// Whether this edition of the rules is in force, or a later one.
+pub(crate) fn since(view: &dyn View, edition: Edition) -> Result<bool, Fault> {
+    let activations = state::<state::Activations>(view, "rules")?.map(|(_, activations)| activations);
+    Ok(edition.number() <= activations.unwrap_or_default().number_at(view.head()?.time))
 }
 
 /// The groups after one of that name, at most `limit`, and whether there may be more.

@@ -61,6 +61,7 @@ fn examples(view: &Node) -> BTreeMap<&'static str, Value> {
         ("organization_get", json!({ "id": "org-0000" })),
         ("group_getTermsOfReference", json!({ "group": "fg-dlt" })),
         ("group_listMilestones", json!({ "group": "fg-dlt" })),
+        ("group_getPlans", json!({ "group": "fg-dlt" })),
         ("workinggroup_list", json!({ "group": "fg-dlt" })),
         ("workinggroup_get", json!({ "id": "WG1" })),
         ("decision_list", json!({ "group": "fg-dlt" })),

@@ -242,6 +242,10 @@ async fn groups_are_kept_apart() {
     let mut listed = 0;
     for method in document["methods"].as_array().unwrap().iter().filter(takes_group) {
         let name = method["name"].as_str().unwrap();
+        // Rules are all groups'; a group only says whose clauses are cited.
+        if name.starts_with("rule_") {
+            continue;
+        }
         assert_eq!(call(&router, name, json!({})).await.error(), (-32602, "missing_param"), "{name}");
         assert_eq!(call(&router, name, json!({ "group": "fg-y" })).await.error(), (-32001, "no_such_group"), "{name}");
         if name.ends_with("_list") {

@@ -185,7 +185,10 @@ impl Graph<'_> {
             }
             RecordType::EDITORIAL_FIX => part(Stage::Draft, text("kind"), TEXT, &[("revises", TEXT)]),
             RecordType::CALL_OPEN => part(Stage::Call, number(), &number(), &[("calls", TEXT)]),
-            RecordType::OBJECTION_RAISE => part(Stage::Call, number(), &number(), &[("objects_to", &text("call"))]),
+            // One that was taken as a comment has no number.
+            RecordType::OBJECTION_RAISE if line.number.is_some() => {
+                part(Stage::Call, number(), &number(), &[("objects_to", &text("call"))])
+            }
             RecordType::OBJECTION_RESPOND => {
                 part(Stage::Call, text("objection"), "", &[("answers", &text("objection"))])
             }

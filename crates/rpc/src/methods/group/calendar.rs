@@ -5,7 +5,7 @@
 
 use plenary_core::{Date, Name, RecordFile, Subject};
 use plenary_procedure::{
-    rules::{self, rule::Rule},
+    rules::{self, citation::Citations, rule::Rule},
     state::{Deliverable, DeliverableRegister, Group, Lifetime, Meeting, Parameters, Ruleset},
     values::Zone,
 };
@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 use crate::{
     fault::Fault,
     methods::{
-        Arguments, Found, GROUP, Lookup, Method, Shown as _, ledger::record::read_entry, methods, noun, subjects,
+        Arguments, Found, GROUP, Lookup, Method, Shown as _, group::terms, ledger::record::read_entry, methods, noun,
+        subjects,
     },
     view::View,
 };
@@ -58,6 +59,7 @@ pub(crate) fn methods() -> Vec<Method> {
 /// A list of dates in the making.
 struct Calendar {
     about: String,
+    citations: Citations,
     today: Option<Date>,
     dates: Vec<(Date, DueDate)>,
 }
@@ -72,8 +74,9 @@ enum By {
 }
 
 impl Calendar {
-    fn new(view: &dyn View, about: &str, zone: &Zone) -> Result<Self, Fault> {
-        Ok(Self { about: about.to_owned(), today: zone.date(view.head()?.time), dates: Vec::new() })
+    fn new(view: &dyn View, group: &Name, about: &str, zone: &Zone) -> Result<Self, Fault> {
+        let citations = terms::citations(view, Some(group))?;
+        Ok(Self { about: about.to_owned(), citations, today: zone.date(view.head()?.time), dates: Vec::new() })
     }
 
     /// Adds a date, if there is one.
@@ -91,7 +94,7 @@ impl Calendar {
             about: self.about.clone(),
             set_by: set_by.to_owned(),
             rule: rule.map(|rule| rule.id.to_owned()),
-            clause: rule.map(Rule::cite),
+            clause: rule.map(|rule| self.citations.cite(rule).0),
             done: done.map(|done| done.to_string()),
             is_past: self.today.is_some_and(|today| date < today),
         };
@@ -106,7 +109,7 @@ impl Calendar {
 
 fn deadlines(view: &dyn View, arguments: &Arguments) -> Result<Vec<DueDate>, Fault> {
     let Found { group, id, subject, state: meeting } = noun::find::<Meeting>(view, arguments)?;
-    let mut calendar = Calendar::new(view, &id, &meeting.zone)?;
+    let mut calendar = Calendar::new(view, &group, &id, &meeting.zone)?;
     if let Some(parameters) = parameters(view, &group)? {
         let before = |days| meeting.starts.date.0.minus_days(days);
         let announced = announced(view, &subject, &meeting.zone)?;
@@ -137,7 +140,7 @@ fn parameters(view: &dyn View, group: &Name) -> Result<Option<Parameters>, Fault
 
 fn milestones(view: &dyn View, arguments: &Arguments) -> Result<Vec<DueDate>, Fault> {
     let (name, group) = subjects::group(view, arguments)?;
-    let mut calendar = Calendar::new(view, name.as_str(), &group.zone)?;
+    let mut calendar = Calendar::new(view, &name, name.as_str(), &group.zone)?;
     let first = parameters(view, &name)?.and_then(|parameters| parameters.first_meeting_by.first().copied());
     let begun = group.lifetime.as_ref().map(|lifetime| lifetime.begins.0);
     calendar.add("first-meeting", first.map(|first| first.0), By::Terms(&rules::R08), begun);

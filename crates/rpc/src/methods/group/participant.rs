@@ -38,6 +38,9 @@ pub struct Participant {
     /// What was asked to be erased of the identity, and who has done so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub erasure: Option<ErasureLine>,
+    /// When they left the group, unless they have returned.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub left: Option<Time>,
 }
 
 named!(Participant, "participant_list", "participant_get");
@@ -97,6 +100,7 @@ impl Shown for state::Participant {
 
     fn describe(self, lookup: &Lookup<'_>) -> Result<Participant, Fault> {
         let erasure = lookup.state::<Erasure>(&format!("participant/{}/erasure", lookup.id))?;
+        let leave = lookup.state::<state::Leave>(&format!("participant/{}/leave", lookup.id))?;
         Ok(Participant {
             group: lookup.group.to_string(),
             id: lookup.id.to_owned(),
@@ -107,6 +111,7 @@ impl Shown for state::Participant {
             commitments: self.commitments.iter().map(|(field, commitment)| (word(field), Hash(commitment.0))).collect(),
             merged_into: text(self.merged_into.as_ref()),
             erasure: erasure.as_ref().map(ErasureLine::from),
+            left: leave.filter(|leave| leave.returned.is_none()).map(|leave| Time(leave.left.0)),
         })
     }
 }

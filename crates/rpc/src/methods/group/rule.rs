@@ -1,7 +1,7 @@
 //! The rules that records are judged by.
 
 use plenary_procedure::{
-    rules::{RULES, rule},
+    rules::{RULES, citation::Citations, rule},
     state::Grant,
 };
 use schemars::JsonSchema;
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     fault::Fault,
     json::{Hash, Number},
-    methods::{Arguments, Kind, Method, methods, required},
+    methods::{Arguments, GROUP, Kind, Method, group::terms, methods, required, subjects},
     reason::Reason,
     view::View,
 };
@@ -49,20 +49,33 @@ pub(crate) fn methods() -> Vec<Method> {
     methods! {
         /// The rules that this node judges records by, each with its clause. Numbers such as days are in a group's rule
         /// set.
-        "rule_list" [] [] => read list;
+        "rule_list" [GROUP] [NO_SUCH_GROUP] => read list;
         /// A rule, by the id that findings and refusals name.
-        "rule_get" [required("id", Kind::Id, "Its id, such as R31.")] [NO_SUCH_RULE] => read get;
+        "rule_get" [required("id", Kind::Id, "Its id, such as R31."), GROUP] [NO_SUCH_GROUP, NO_SUCH_RULE] => read get;
     }
 }
 
-#[expect(clippy::unnecessary_wraps, reason = "methods share one signature")]
-fn list(_: &dyn View, _: &Arguments) -> Result<Vec<Rule>, Fault> {
-    Ok(RULES.iter().copied().map(Rule::from).collect())
+fn list(view: &dyn View, arguments: &Arguments) -> Result<Vec<Rule>, Fault> {
+    let citations = citations(view, arguments)?;
+    Ok(RULES.iter().map(|rule| cited(rule, &citations)).collect())
 }
 
-fn get(_: &dyn View, arguments: &Arguments) -> Result<Rule, Fault> {
+fn get(view: &dyn View, arguments: &Arguments) -> Result<Rule, Fault> {
     let absent = || Fault::new(Reason::NO_SUCH_RULE, "there is no such rule");
-    arguments.text("id").and_then(rule::Rule::find).map(Rule::from).ok_or_else(absent)
+    let rule = arguments.text("id").and_then(rule::Rule::find).ok_or_else(absent)?;
+    Ok(cited(rule, &citations(view, arguments)?))
+}
+
+/// There are rules also where the ledger has no group, or several.
+fn citations(view: &dyn View, arguments: &Arguments) -> Result<Citations, Fault> {
+    let group = subjects::group(view, arguments).map(|(name, _)| name);
+    let group = if arguments.text("group").is_some() { Some(group?) } else { group.ok() };
+    terms::citations(view, group.as_ref())
+}
+
+fn cited(rule: &rule::Rule, citations: &Citations) -> Rule {
+    let (clause, source) = citations.cite(rule);
+    Rule { clause, source: source.as_str().to_owned(), ..Rule::from(rule) }
 }
 
 impl From<&rule::Rule> for Rule {

@@ -1,6 +1,12 @@
 //! A group's terms of reference, as the rules read them.
 
-use plenary_procedure::{group::ruleset::RulesetBind, state::Ruleset};
+use plenary_core::Name;
+use plenary_procedure::{
+    group::{annex, ruleset::RulesetBind},
+    rules::citation::Citations,
+    state::{Annex, Ruleset},
+    values::Edition,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -51,14 +57,30 @@ pub(crate) fn methods() -> Vec<Method> {
     }
 }
 
-fn get(view: &dyn View, arguments: &Arguments) -> Result<TermsOfReference, Fault> {
-    let (name, _) = subjects::group(view, arguments)?;
+/// What the next record of a group would cite, or one that is of none.
+pub(crate) fn citations(view: &dyn View, group: Option<&Name>) -> Result<Citations, Fault> {
+    if !subjects::since(view, Edition::Two)? {
+        return Ok(Citations::First);
+    }
+    let Some(group) = group else { return Ok(Citations::Ledger) };
+    let (ruleset, bound) = in_force(view, group)?;
+    let annex = Lookup { view, group, id: group.as_str() }.state(Annex::PATH)?.unwrap_or_default();
+    Ok(annex::citations(ruleset.record, bound, annex))
+}
+
+/// The rule set of a group, and the body of its record.
+fn in_force(view: &dyn View, name: &Name) -> Result<(Ruleset, RulesetBind), Fault> {
     let unsound = || Fault::new(Reason::INTERNAL, "the record of a rule set cannot be found");
-    let ruleset = Lookup { view, group: &name, id: name.as_str() }.state::<Ruleset>("ruleset")?.ok_or_else(unsound)?;
+    let ruleset = Lookup { view, group: name, id: name.as_str() }.state::<Ruleset>("ruleset")?.ok_or_else(unsound)?;
     let index = view.record_index(&ruleset.record.0)?.ok_or_else(unsound)?;
     let entry = view.entry(index)?.ok_or_else(unsound)?;
     let body = read_entry(&entry).map(|(file, _)| Value::Object(file.record().body.clone()));
-    let bound: RulesetBind = body.and_then(|body| serde_json::from_value(body).ok()).ok_or_else(unsound)?;
+    Ok((ruleset, body.and_then(|body| serde_json::from_value(body).ok()).ok_or_else(unsound)?))
+}
+
+fn get(view: &dyn View, arguments: &Arguments) -> Result<TermsOfReference, Fault> {
+    let (name, _) = subjects::group(view, arguments)?;
+    let (ruleset, bound) = in_force(view, &name)?;
     let parameters = serde_json::to_value(&ruleset.parameters).ok();
     Ok(TermsOfReference {
         group: name.to_string(),

@@ -1,6 +1,9 @@
 //! Methods about contributions.
 
-use plenary_procedure::state::{self, Allocation, Disposal, Part, PartRole};
+use plenary_procedure::{
+    state::{self, Allocation, Disposal, Part, PartRole},
+    values::Edition,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +14,7 @@ use crate::{
         Arguments, CURSOR, Kind, LIMIT, Lookup, Method, Page, Param, Shown,
         group::{disclosure::PatentLine, rule::WaiverLine},
         ledger::record::{self, Choice, RecordLine},
-        methods, named, noun, required,
+        methods, named, noun, required, subjects,
     },
     reason::Reason,
     view::View,
@@ -160,29 +163,34 @@ impl Shown for state::Contribution {
     const ABSENT: Reason = Reason::NO_SUCH_CONTRIBUTION;
 
     fn describe(self, lookup: &Lookup<'_>) -> Result<Contribution, Fault> {
+        let held = if subjects::since(lookup.view, Edition::Two)? {
+            self.placed(lookup.view.head()?.time, &mut |path| lookup.any(path))?
+        } else {
+            self
+        };
         Ok(Contribution {
             group: lookup.group.to_string(),
             id: lookup.id.to_owned(),
-            meeting: self.meeting.to_string(),
-            title: self.title.to_string(),
-            author: text(self.author.as_ref()),
-            sources: texts(&self.sources),
-            revision: count(self.revision),
-            revision_on_time: count(self.revision_on_time),
-            manifest: Hash(self.manifest.0),
-            received: self.received.to_string(),
-            standing: small_word(&self.standing),
-            waivers: self.waivers.iter().map(WaiverLine::from).collect(),
-            revised: self.revised.to_string(),
-            word: small_word(&self.word),
-            parts: self.parts.iter().map(|part| part_line(lookup.id, part)).collect(),
-            allocation: self.allocation.as_ref().map(AllocationLine::from),
-            disposal: self.disposal.as_ref().map(DisposalLine::from),
-            carried_from: text(self.carried_from.as_ref()),
-            merged_into: text(self.merged_into.as_ref()),
-            visibility: self.visibility.as_ref().map(word),
-            redactions: count(self.redactions),
-            patents: self.patents.iter().map(PatentLine::from).collect(),
+            meeting: held.meeting.to_string(),
+            title: held.title.to_string(),
+            author: text(held.author.as_ref()),
+            sources: texts(&held.sources),
+            revision: count(held.revision),
+            revision_on_time: count(held.revision_on_time),
+            manifest: Hash(held.manifest.0),
+            received: held.received.to_string(),
+            standing: small_word(&held.standing),
+            waivers: held.waivers.iter().map(WaiverLine::from).collect(),
+            revised: held.revised.to_string(),
+            word: small_word(&held.word),
+            parts: held.parts.iter().map(|part| part_line(lookup.id, part)).collect(),
+            allocation: held.allocation.as_ref().map(AllocationLine::from),
+            disposal: held.disposal.as_ref().map(DisposalLine::from),
+            carried_from: text(held.carried_from.as_ref()),
+            merged_into: text(held.merged_into.as_ref()),
+            visibility: held.visibility.as_ref().map(word),
+            redactions: count(held.redactions),
+            patents: held.patents.iter().map(PatentLine::from).collect(),
         })
     }
 }

@@ -1,0 +1,46 @@
+//! Participation "based on contributions" (ToR 2.6), counted from the lists that a node gives.
+//!
+//! The terms set no number, so nothing follows from these.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::answer::{Contribution, Participant};
+
+/// How many contributions came from whom, but for those that were withdrawn.
+#[derive(Clone, Debug, Default, Eq, PartialEq, Serialize)]
+pub struct Participation {
+    /// Those that each person sent, by pseudonym.
+    pub people: BTreeMap<String, u64>,
+    /// Those that name each organisation as a source.
+    pub organizations: BTreeMap<String, u64>,
+}
+
+impl Participation {
+    /// Counts them; whoever takes part without any stands with none.
+    pub fn of(participants: &[Participant], contributions: &[Contribution]) -> Self {
+        let (mut counts, mut merged) = (Self::default(), BTreeMap::new());
+        for participant in participants {
+            if let Some(into) = &participant.merged_into {
+                merged.insert(&participant.id, into);
+                continue;
+            }
+            counts.people.insert(participant.id.clone(), 0);
+            counts.organizations.extend(participant.organization.clone().map(|id| (id, 0)));
+        }
+        for contribution in contributions.iter().filter(|contribution| contribution.standing != "withdrawn") {
+            let names = std::iter::successors(contribution.author.as_ref(), |pid| merged.get(pid).copied());
+            count(&mut counts.people, names.take(participants.len()).last());
+            count(&mut counts.organizations, &contribution.sources);
+        }
+        counts
+    }
+}
+
+fn count<'a>(counts: &mut BTreeMap<String, u64>, ids: impl IntoIterator<Item = &'a String>) {
+    for id in ids {
+        let count = counts.entry(id.clone()).or_default();
+        *count = count.saturating_add(1);
+    }
+}
