@@ -2,7 +2,7 @@
 
 use askama::Template;
 use plenary_rpc::{
-    answer::{Group, Page, Participant, RecordLine, Role},
+    answer::{Group, Page, Participant, Plans, RecordLine, Role},
     json::{Hash, Time},
 };
 
@@ -25,6 +25,7 @@ struct GroupPage {
     parent: Link,
     officers: Vec<Officer>,
     terms: Option<TermsOfReference>,
+    plans: Plans,
     judged: Vec<Judged>,
     counted: String,
     timeline: Vec<RecordRow>,
@@ -66,6 +67,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         officers: officers(request, &names)?,
         terms: terms(request, group.ruleset)?,
         judged: judged.into_iter().filter(|judged| judged.rule.source == "binding").collect(),
+        plans: request.ask("group_getPlans", &request.of_group())?,
         counted,
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
@@ -93,8 +95,8 @@ fn officers(request: &PageRequest<'_>, names: &Names) -> Result<Vec<Officer>, Pa
         for holder in role.holders {
             let who = link::to_signer("participant", &holder.participant, &request.paths);
             let is_same = |known: &&mut Officer| {
-                (known.role.as_str(), &known.who.path, known.from, known.until)
-                    == (name, &who.path, holder.since, holder.until)
+                (known.role.as_str(), &known.who.path, format::day(&known.from.to_string()), known.until)
+                    == (name, &who.path, format::day(&holder.since.to_string()), holder.until)
             };
             if let Some(known) = officers.iter_mut().find(is_same) {
                 known.of.push(about.to_owned());

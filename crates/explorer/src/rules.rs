@@ -4,7 +4,7 @@ use askama::Template;
 use plenary_rpc::answer::Rule;
 
 use crate::{
-    page::{Layout, PageError, PageRequest, filters, format, request::params},
+    page::{Layout, PageError, PageRequest, filters, format},
     tally::Outcomes,
 };
 
@@ -72,7 +72,7 @@ impl Judged {
 
 /// Every rule with its outcomes, and a sentence on what was counted.
 pub(crate) fn judged(request: &PageRequest<'_>) -> Result<(Vec<Judged>, String), PageError> {
-    let rules: Vec<Rule> = request.ask("rule_list", &params([]))?;
+    let rules: Vec<Rule> = request.ask("rule_list", &request.of_group())?;
     let tally = request.tally()?;
     let group = request.group.as_ref().map(|group| group.id.as_str());
     let judged = rules.into_iter().map(|rule| Judged { outcomes: tally.of(group, &rule.id), rule }).collect();

@@ -194,6 +194,13 @@ fn deliverable_facts(deliverable: &Deliverable, chain: &[ChainRecord<'_>]) -> Ve
         text.extend(record.found("taken_as").map(|it| format!(", taken as {it}")));
         fact("position", format!("{text}, at {}", record.time()));
     }
+    for record in chain.iter().filter(|record| record.record_type() == "objection.raise") {
+        let replaces = record.found("replaces").map(|it| format!("in place of {it}"));
+        if let Some(how) = replaces.or_else(|| record.found("taken_as").map(|it| format!("taken as {it}"))) {
+            let (call, by) = (record.text("call"), record.signers());
+            fact("position", format!("objection in {call} by {by}, {how}, at {}", record.time()));
+        }
+    }
     for objection in &deliverable.objections {
         let number = objection.number.to_string();
         let raised = chain.iter().find(|record| record.record_type() == "objection.raise" && record.number() == number);

@@ -126,7 +126,7 @@ fn summary(lifecycle: &Lifecycle) -> String {
 fn asked(deliverable: &Deliverable) -> String {
     let question = "The chair has asked whether the group agrees to this text";
     match deliverable.call.as_ref().filter(|call| call.standing == "open") {
-        Some(call) => format!("{question}, for answers until {}.", format::moment(&call.closes.to_string())),
+        Some(call) => format!("{question}, for answers until {}.", format::second(&call.closes.to_string())),
         None => format!("{question}."),
     }
 }

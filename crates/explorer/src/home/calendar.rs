@@ -10,6 +10,8 @@ use crate::{
 pub(crate) struct UpcomingDate {
     /// The day.
     pub(crate) date: String,
+    /// The last second, where a day does not say it.
+    pub(crate) clock: Option<String>,
     /// What is due or begins.
     pub(crate) summary: &'static str,
     /// Of what.
@@ -20,8 +22,9 @@ pub(crate) struct UpcomingDate {
 pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingDate> {
     let mut dates = Vec::new();
     let mut add = |date: &str, summary, label: String, path: String| {
+        let clock = date.get(11..19).map(str::to_owned);
         let date = date.get(..10).unwrap_or(date).to_owned();
-        dates.push(UpcomingDate { date, summary, what: Link { label, path } });
+        dates.push(UpcomingDate { date, clock, summary, what: Link { label, path } });
     };
     for meeting in work.meetings.iter().filter(|meeting| meeting.cancelled.is_none()) {
         let (label, path) = (format!("meeting {}", meeting.id), paths.to("meetings", &meeting.id));

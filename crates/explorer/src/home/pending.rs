@@ -95,7 +95,7 @@ fn of_deliverable(deliverable: &Deliverable, paths: &Paths, now: Time) -> Vec<Pe
 fn of_call(call: &CallLine, now: Time) -> Option<(String, RecordType)> {
     match call.standing.as_str() {
         "open" if call.closes < now => {
-            let closed = format::day(&call.closes.to_string());
+            let closed = format::second(&call.closes.to_string());
             Some((format!("its call ended on {closed}, and nobody has closed it"), RecordType::CALL_CLOSE))
         }
         "closed" => Some(("its call is closed, and no outcome is determined".into(), RecordType::DETERMINE)),

@@ -25,6 +25,12 @@ pub(crate) fn moment(value: impl Display, _: &dyn Values) -> Result<String> {
     Ok(format::moment(&value.to_string()))
 }
 
+/// A time in words, to the second.
+#[filter_fn]
+pub(crate) fn second(value: impl Display, _: &dyn Values) -> Result<String> {
+    Ok(format::second(&value.to_string()))
+}
+
 /// How far a date is from today.
 #[filter_fn]
 pub(crate) fn from_now(value: impl Display, _: &dyn Values, today: &str) -> Result<String> {

@@ -47,6 +47,11 @@ pub(crate) fn moment(time: &str) -> String {
     }
 }
 
+/// The same to the second, where that decides.
+pub(crate) fn second(time: &str) -> String {
+    time.get(11..19).map_or_else(|| day(time), |clock| format!("{}, {clock} UTC", day(time)))
+}
+
 /// From one day to another, such as `17–19 October 2017`.
 pub(crate) fn days(from: &str, to: &str) -> String {
     match (parts(from), parts(to)) {

@@ -20,7 +20,9 @@ struct RulePage {
 
 /// The page of a rule.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
-    let rule: answer::Rule = request.ask("rule_get", &params([("id", id.into())]))?;
+    let mut asked = request.of_group();
+    asked.extend(params([("id", id.into())]));
+    let rule: answer::Rule = request.ask("rule_get", &asked)?;
     let group = request.group.as_ref().map(|group| group.id.as_str());
     let outcomes = request.tally()?.of(group, &rule.id);
     let mut lines = Vec::new();

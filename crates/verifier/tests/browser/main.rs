@@ -246,7 +246,7 @@ fn the_page_is_not_put_off_by_what_lies_beside_evidence() {
         fs::write(receipt.join(name), bytes).unwrap();
     }
     trust(&mut browser, &anchor("honest-without-file")[7..]);
-    drop_onto(&mut browser, &[receipt]);
+    choose(&mut browser, "#folder", &[receipt]);
     judged(&mut browser, "VERIFIED", "0");
 
     let Some((mut browser, _place)) = opened(Origin::Disk) else { return };
