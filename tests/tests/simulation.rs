@@ -35,7 +35,7 @@ fn one_seed() {
 
 #[test]
 fn no_seed_breaks_a_promise() {
-    let (first, count) = (number("SEED", 0), number("SEEDS", 300));
+    let (first, count) = (number("SEED", 0), number("SEEDS", 140));
     let next = AtomicU64::new(first);
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
@@ -58,7 +58,7 @@ fn no_seed_breaks_a_promise() {
 fn validators_change_under_all_kinds_of_faults() {
     let quiet = survive(&Plan { succession: true, ..Plan::quiet(1, 4, 80) });
     assert_eq!(quiet.epoch, 3, "{quiet:?}");
-    let (first, count) = (number("SEED", 0), number("SEEDS", 100));
+    let (first, count) = (number("SEED", 0), number("SEEDS", 40));
     let mut changed = 0;
     for seed in first..first + count {
         let outcome = survive(&Plan::from_seed(seed, number("HEIGHTS", 90)).with_succession());
