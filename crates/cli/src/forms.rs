@@ -5,3 +5,4 @@ pub mod form;
 pub mod notice;
 pub mod record;
 pub mod sheet;
+pub mod spelling;

@@ -32,6 +32,7 @@ use crate::{
 
 pub mod document;
 pub mod draft;
+pub mod enclosures;
 pub mod hygiene;
 pub mod identity;
 pub mod partial_record;
@@ -109,6 +110,8 @@ pub fn send(
     }
     sign(session, screen, key, &mut partial)?;
     if partial.next_signer().is_some() {
+        enclosures::enclose(&path(&partial), &draft.body, session, screen)?;
+        enclosures::leave(&draft.body, session, screen);
         return pass_on(screen, &partial, &path(&partial));
     }
     submit(session, screen, &partial.complete()?, follow_up)
@@ -228,7 +231,7 @@ pub fn submit(
     let line = submission.record.ok_or(Problem::Defect("a final record came without its entry"))?;
     screen.show(&recorded(&line))?;
     // The receipt may not be there yet, and the files need not wait for it.
-    let sent = transfer::put_named(&file.record().body, session, screen);
+    let sent = transfer::put_named(file.record(), session, screen);
     let saved = save_receipt(session, screen, file.id(), &folder);
     if let (Err(_), Err(problem)) = (&sent, &saved) {
         screen.say(&problem.message());

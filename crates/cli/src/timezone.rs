@@ -25,7 +25,12 @@ const SEASONS: [(&[&str], &str); 5] = [
 pub fn table(name: &str, first: Moment, last: Moment) -> Result<Zone, Problem> {
     let zone = find(name)?;
     let (from, to) = (first.minus_ms(MARGIN_MS), last.plus_ms(MARGIN_MS));
-    let wrong = || Problem::usage(format!("the zone {name} has offsets that no table holds"), "give another zone");
+    let wrong = || {
+        Problem::usage(
+            format!("the zone {name} has offsets that no table holds"),
+            "give another zone, or six years at most",
+        )
+    };
     let stamp = timestamp(from)?;
     let mut offsets = vec![change(from, zone.to_offset(stamp)).ok_or_else(wrong)?];
     for transition in zone.following(stamp) {

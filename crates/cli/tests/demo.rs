@@ -216,13 +216,16 @@ fn others_take_what_is_exported(demo: &Demo, home: &Path, receipt: &Path) {
     }
 }
 
-/// A folder in which another version has begun is left as it is.
+/// A folder in which another version has begun is shown as it is.
 #[test]
 fn another_versions_history_is_not_gone_on_with() {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
     let home = folder.path();
     assert!(plenary(home).args(["demo", "--exit"]).output().unwrap().status.success());
+    fs::write(state(home).join("history"), format!("sha256:{}\n", "1".repeat(64))).unwrap();
+    let shown = plenary(home).args(["demo", "--exit"]).output().unwrap();
+    assert!(shown.status.success() && text(&shown).contains("as another version played it"), "{}", text(&shown));
     let network = Testnet::open(&state(home)).unwrap();
     let people = ["chair", "editor"].map(|name| {
         let who = history::who(name, &MemberKey::of(&network.person(name).unwrap())).unwrap();
@@ -254,7 +257,7 @@ fn goes_on(demo: Demo, home: &Path) {
     assert_ne!(again.url, url);
     assert_eq!(again.ledger, ledger);
     let records = text(&again.ask(home, &["records", "list", "--limit", "1"]));
-    assert!(records.contains("ruleset"), "{records}");
+    assert!(records.contains("2017-05-01T09:00:00Z"), "{records}");
 }
 
 /// Rust and the shell script come to the same exit code.

@@ -51,6 +51,10 @@ pub enum GroupVerb {
     Rules,
     /// List the dates that the group set out to meet, and when it did
     Milestones,
+    /// List the tasks with their deliverables, the meetings that are planned, and the relations with other bodies
+    Plans,
+    /// Count the contributions of each organisation and each person
+    Participation,
 }
 
 /// `report`

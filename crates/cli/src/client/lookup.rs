@@ -1,8 +1,10 @@
 //! What was recorded, read from the node: chains of subjects and whole records.
 
+use std::time::Duration;
+
 use plenary_core::{Digest, Subject};
-use plenary_procedure::{group::ruleset::RulesetBind, record::RecordType, state::Parameters};
-use plenary_rpc::answer::{Record, RecordLine};
+use plenary_procedure::{group::ruleset::RulesetBind, record::RecordType, rules::RULES, state::Parameters};
+use plenary_rpc::answer::{Record, RecordLine, Rule};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -65,6 +67,16 @@ pub fn parameters(session: &Session<'_>) -> Result<Parameters, Problem> {
     let line = bound.ok_or(Problem::Defect("a rule set's chain holds no rule set"))?;
     let bound: RulesetBind = body(&record(session, line.id.0)?)?;
     Ok(bound.parameters)
+}
+
+/// The rules with the clauses of the group's own terms; with FG DLT's where no node tells them.
+pub fn rules(session: &Session<'_>) -> Vec<Rule> {
+    let told = session.group().and_then(|group| {
+        let params = serde_json::json!({ "group": group.as_str() });
+        session.remote.ask(async |client| client.call("rule_list", params.clone(), Duration::ZERO).await)
+    });
+    let told = told.ok().and_then(|told| serde_json::from_value(told).ok());
+    told.unwrap_or_else(|| RULES.iter().copied().map(Rule::from).collect())
 }
 
 /// The record with an id, or at a place in the log.

@@ -39,6 +39,7 @@ const NOUNS: &[(&str, &str)] = &[
     ("participant-list", "Report the participant list to the parent group"),
     ("progress", "Report progress to the parent group"),
     ("record", "Write, sign, send, correct and void records"),
+    ("relation", "Record standing relations with other bodies"),
     ("report", "Submit, approve and show the reports of meetings"),
     ("role", "Appoint people to roles"),
     ("rules", "Put an edition of the rules in force"),

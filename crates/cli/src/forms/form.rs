@@ -33,7 +33,7 @@ use crate::{
     args::values::parse,
     client::keyfile,
     files::{named, read_text},
-    forms::notice,
+    forms::{notice, spelling},
     problem::Problem,
     timezone,
 };
@@ -55,22 +55,9 @@ pub fn read(record_type: RecordType, path: &Path, hash: Hashing<'_>) -> Result<O
     };
     let table: Table = text.parse().map_err(|error: toml::de::Error| wrong(error.to_string()))?;
     let folder = path.with_file_name("");
-    let mut body = Reader { folder: &folder, hash }.fields(table, "")?;
-    if record_type.check(&body).is_err() {
-        body.values_mut().for_each(dash_dates);
-    }
+    let body = spelling::mended(record_type, Reader { folder: &folder, hash }.fields(table, "")?);
     check(record_type, &body)?;
     Ok(body)
-}
-
-/// Writes each text that is a date, and nothing more, as records write dates.
-fn dash_dates(value: &mut Value) {
-    match value {
-        Value::String(text) if Date::parse(&timezone::dashed(text)).is_some() => *text = timezone::dashed(text),
-        Value::Array(items) => items.iter_mut().for_each(dash_dates),
-        Value::Object(fields) => fields.values_mut().for_each(dash_dates),
-        Value::String(_) | Value::Null | Value::Bool(_) | Value::Number(_) => {}
-    }
 }
 
 /// Refuses a body as the ledger would, and says which field it is.

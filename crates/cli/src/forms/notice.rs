@@ -9,6 +9,7 @@ use plenary_procedure::{
     state::{MeetingKind, Parameters, Participation, Start, WaiverReason},
     values::{Deadline, Document, Text, Words, Zone},
 };
+use plenary_rpc::answer;
 use serde::{Deserialize, Deserializer};
 
 use crate::{
@@ -161,7 +162,7 @@ fn deadline(text: &str, zone: &Zone) -> Result<Deadline, Problem> {
 }
 
 /// The calendar of a notice: each date with the rule that asks for it, and how it compares.
-pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters) -> String {
+pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters, cited: &[answer::Rule]) -> String {
     let start = notice.starts.date.0;
     let days = |date: Date| start.days_since(date);
     let mut rows = Vec::new();
@@ -173,6 +174,7 @@ pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters) 
             (false, true) => "departs",
             (false, false) => "BROKEN",
         };
+        let clause = cited.iter().find(|it| it.id == rule.id).map_or_else(|| rule.cite(), |it| it.clause.clone());
         rows.push(vec![
             word.to_owned(),
             what.to_owned(),
@@ -180,7 +182,7 @@ pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters) 
             instant.map_or_else(|| "-".to_owned(), |instant| instant.to_string()),
             days(date).to_string(),
             needed.to_string(),
-            format!("{} {}", rule.id, rule.cite()),
+            format!("{} {clause}", rule.id),
         ]);
     };
     row("announced", notice.zone.date(now), None, (parameters.notice_days, &rules::R30));
@@ -266,7 +268,7 @@ mod tests {
         assert!(notice.zone.is_sound() && notice.contributions.is_resolved(&notice.zone));
         assert!(!is_short(&notice, announced(), &parameters()));
         assert_eq!(
-            calendar(&notice, announced(), &parameters()),
+            calendar(&notice, announced(), &parameters(), &[]),
             "meeting 1   Geneva, 2017-10-17 to 2017-10-19 (Europe/Zurich)\n\
              opens 2017-10-17 09:30 +02:00, which is 2017-10-17T07:30:00Z\n           \
              what               date        last second           days before  needed  rule\n  \
@@ -295,7 +297,7 @@ mod tests {
         let text = EXAMPLE.split("[[departures]]").next().unwrap();
         let notice = notice(text).unwrap();
         assert!(is_short(&notice, announced(), &parameters()));
-        assert!(calendar(&notice, announced(), &parameters()).contains("BROKEN  contributions due"));
+        assert!(calendar(&notice, announced(), &parameters(), &[]).contains("BROKEN  contributions due"));
     }
 
     #[test]

@@ -68,6 +68,7 @@ pub fn write(
             if session.settings.is_dry_run {
                 return submission::show_dry_run(session, screen, &partial, "nothing was written (dry run)");
             }
+            submission::enclosures::enclose(&submission::path(&partial), &draft.body, session, screen)?;
             submission::pass_on(screen, &partial, &submission::path(&partial))
         }
     }

@@ -11,9 +11,9 @@ use std::{
     time::Duration,
 };
 
-use plenary_core::{Digest, Object};
+use plenary_core::{Digest, Object, Record};
 use plenary_procedure::{
-    record::Capacity,
+    record::{Capacity, RecordType},
     values::{Pid, document},
 };
 use plenary_rpc::client::{
@@ -49,10 +49,13 @@ pub fn put_waiting(body: &Object, session: &Session<'_>, screen: &mut Screen<'_>
 }
 
 /// Sends the files of this command that a record names, now that it is final.
-pub fn put_named(body: &Object, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<(), Problem> {
-    for document in document::named(body) {
+pub fn put_named(record: &Record, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<(), Problem> {
+    let has_names = RecordType::parse(&record.record_type).is_some_and(|it| it.about().is_restricted);
+    for document in document::named(&record.body) {
         let digest = document.digest.0;
         match session.file(&digest) {
+            // No quorum of the validators need come to hold it.
+            Some(file) if has_names => drop(leave(&file, &digest, session, screen)?),
             Some(file) => {
                 let holders = send(&file, &digest, session, screen)?;
                 screen.say(&format!(

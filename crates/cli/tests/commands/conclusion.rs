@@ -47,7 +47,7 @@ fn a_text_is_agreed_in_a_meeting_that_was_asked_about_patents() {
     let written = desk.must(&format!("deliverable conclude D1.1 --statement {statement} --key {chair} --json"));
     let written: Value = serde_json::from_str(&written.data).unwrap();
     let file = desk.path("determination.record").display().to_string();
-    std::fs::rename(written["file"].as_str().unwrap(), &file).unwrap();
+    crate::desk::hand_over(written["file"].as_str().unwrap(), &file);
     desk.must(&format!("record sign {file} --key {tsb}"));
     desk.must(&format!("record submit {file}"));
     assert_eq!(in_the_way(&desk), [""; 0]);

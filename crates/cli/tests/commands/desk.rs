@@ -173,3 +173,13 @@ pub(crate) fn ssh_keygen(arguments: &[&str]) -> String {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
 }
+
+/// Passes a record on, with the folder of its files if it has one.
+pub(crate) fn hand_over(from: impl AsRef<std::path::Path>, to: impl AsRef<std::path::Path>) {
+    let [files, there] = [from.as_ref(), to.as_ref()].map(|record| record.with_added_extension("files"));
+    if files.exists() {
+        drop(fs::remove_dir_all(&there));
+        fs::rename(files, there).unwrap();
+    }
+    fs::rename(from, to).unwrap();
+}

@@ -130,7 +130,7 @@ fn a_deliverable_goes_the_documented_way() {
             && name != written
         {
             written = desk.path(name).display().to_string();
-            fs::rename(name, &written).unwrap();
+            crate::desk::hand_over(name, &written);
         }
     }
     assert!(desk.must("deliverable show D1.1").data.contains("sent to the parent group"));
@@ -170,7 +170,7 @@ fn type_line(desk: &Desk, memory: &Node, line: &documents::Line, written: &mut S
         && name != written
     {
         *written = desk.path(name).display().to_string();
-        fs::rename(name, &*written).unwrap();
+        crate::desk::hand_over(name, &*written);
     }
 }
 

@@ -222,7 +222,7 @@ fn two_sign_with_ssh_keygen_alone() {
         serde_json::from_str(&desk.must(&format!("meeting cancel {form} --unsigned --json")).data).unwrap();
     let name = written["file"].as_str().unwrap();
     let record = desk.path(name).display().to_string();
-    std::fs::rename(name, &record).unwrap();
+    crate::desk::hand_over(name, &record);
     assert_eq!(written["missing"], json!({ "as": "chair", "who": CHAIR }));
     for (who, role) in [(CHAIR, "chair"), ("tsb", "secretariat")] {
         let printed = desk.must(&format!("record print {record}"));
@@ -253,7 +253,7 @@ fn a_signature_that_is_not_right_is_not_attached() {
     let done = desk.must(&format!("meeting cancel {form} --key {}", desk.key(CHAIR)));
     let name = done.data.lines().find_map(|line| line.strip_prefix("written    ")).unwrap().to_owned();
     let record = desk.path(&name).display().to_string();
-    std::fs::rename(&name, &record).unwrap();
+    crate::desk::hand_over(&name, &record);
     let other = desk.file("other.line", "{}\n");
     ssh_keygen(&["-q", "-Y", "sign", "-n", "plenary-record", "-f", &desk.key("tsb"), &other]);
     let whole = std::fs::read(&record).unwrap();

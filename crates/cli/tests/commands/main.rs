@@ -251,7 +251,7 @@ fn a_deliverable_is_called_objected_to_and_concluded() {
     let file = written["file"].as_str().unwrap().to_owned();
     assert_eq!(written["missing"], json!({ "as": "secretariat", "who": "tsb" }));
     let moved = desk.path(&file).display().to_string();
-    std::fs::rename(&file, &moved).unwrap();
+    desk::hand_over(&file, &moved);
     assert!(desk.fails(&format!("record submit {moved}"), Exit::Usage).contains("secretariat tsb is missing"));
     assert!(desk.fails(&format!("record sign {moved} --as chair --key {chair}"), Exit::Usage).contains("next to sign"));
     desk.must(&format!("record sign {moved} --key {tsb}"));

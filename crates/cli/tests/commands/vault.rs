@@ -131,7 +131,7 @@ fn an_identity_is_committed_to_disclosed_and_erased() {
             && name.ends_with(".record")
         {
             case.written = case.desk.path("entrust.record").display().to_string();
-            fs::rename(name, &case.written).unwrap();
+            crate::desk::hand_over(name, &case.written);
         }
         match verb {
             "commit" => {

@@ -13,6 +13,7 @@
 mod network;
 mod offices;
 mod redaction;
+mod terms;
 
 use std::{collections::BTreeSet, path::Path, process::Command, thread::JoinHandle};
 

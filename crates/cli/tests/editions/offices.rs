@@ -11,7 +11,7 @@ const OPERATIONS: &str = include_str!("../../../../docs/operations.md");
 const COMMANDS: &str = include_str!("../../../../docs/commands.md");
 
 /// Types a line at a time of the past, among the keys of all who sign; gives its exit code, and all that it says.
-fn type_in(network: &Network, time: &str, line: &str) -> (Option<i32>, String) {
+pub(crate) fn type_in(network: &Network, time: &str, line: &str) -> (Option<i32>, String) {
     let plenary = format!("plenary() {{ faketime -m '{time} UTC' {} \"$@\"; }}", env!("CARGO_BIN_EXE_plenary"));
     let mut shell = Command::new("bash");
     shell.args(["-ec", &format!("exec 2>&1; {plenary}; {line}")]).current_dir(network.path().join("people"));

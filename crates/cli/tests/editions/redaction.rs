@@ -14,7 +14,7 @@ use crate::{NEWER, OPERATORS, activate, key, network::Network, record};
 const TEXT: &[u8] = b"synthetic terms of reference";
 
 /// Establishes the group with terms in a file, and appoints a privacy officer; gives the record that names the file.
-async fn establish(network: &Network, officer: &Pid) -> Digest {
+pub(crate) async fn establish(network: &Network, officer: &Pid) -> Digest {
     let [tsag, tsb] = ["tsag", "tsb"].map(|who| network.testnet().person(who).unwrap());
     let parent = [("parent", "tsag", tsag)];
     let terms = json!({
@@ -47,7 +47,7 @@ async fn establish(network: &Network, officer: &Pid) -> Digest {
     ruleset
 }
 
-fn named(text: &[u8]) -> Value {
+pub(crate) fn named(text: &[u8]) -> Value {
     json!({ "digest": Digest::of(text).to_string(), "bytes": text.len(), "media_type": "text/plain" })
 }
 

@@ -126,7 +126,7 @@ async fn no_conclusion_while_an_objection_is_open() {
     let words = ["deliverable", "conclude", "D3.3", "--statement", statement.to_str().unwrap(), "--key", &key];
     let (code, said) = group.type_in(&words);
     assert_eq!(code, Some(6), "{said}");
-    for words in ["D3.3 cannot be concluded", "D3.3-OBJ-1", "do: plenary deliverable show", "rule: ToR 2.12 (2017)"] {
+    for words in ["D3.3 cannot be concluded", "D3.3-OBJ-1", "do: plenary deliverable show", "rule: Plenary (2026)"] {
         assert!(said.contains(words), "{words}: {said}");
     }
 
@@ -135,7 +135,7 @@ async fn no_conclusion_while_an_objection_is_open() {
         panic!("a determination over an open objection is taken");
     };
     assert_eq!((code, data.reason.as_str()), (1_003, "objection_open"));
-    assert!(data.message.contains("D3.3-OBJ-1") && data.rule.contains("ToR 2.12"), "{data:?}");
+    assert!(data.message.contains("D3.3-OBJ-1") && data.docs.ends_with("R103"), "{data:?}");
     assert!(!data.remedy.is_empty());
 
     // With the objection withdrawn the same signatures are enough.

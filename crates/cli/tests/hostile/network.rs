@@ -47,12 +47,12 @@ pub(crate) struct Network {
 impl Network {
     /// A network whose nodes have not been started.
     pub(crate) fn found() -> Self {
-        Self::found_with(Clock::Wall, plenary_node::clock::now())
+        Self::found_with(Clock::Wall, plenary_node::clock::now(), &VALIDATORS)
     }
 
-    fn found_with(clock: Clock, time: Moment) -> Self {
+    fn found_with(clock: Clock, time: Moment, names: &[&str]) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let validators: Vec<String> = VALIDATORS.iter().map(ToString::to_string).collect();
+        let validators: Vec<String> = names.iter().map(ToString::to_string).collect();
         let founding = Founding {
             origin: "plenary.example/hostile",
             notice: "Synthetic: a network for a test.",
@@ -72,26 +72,26 @@ impl Network {
 
     /// The same with homes that `prepare` changes before their nodes start.
     pub(crate) async fn start_prepared(prepare: impl FnOnce(&Self)) -> Self {
-        Self::start_with(Clock::Wall, plenary_node::clock::now(), prepare).await
+        Self::start_with(Clock::Wall, plenary_node::clock::now(), &VALIDATORS, prepare).await
     }
 
     /// The same on a ledger that replays history from May 2017 on.
     pub(crate) async fn start_replay(prepare: impl FnOnce(&Self)) -> Self {
-        Self::start_with(Clock::Replay, Moment::parse("2017-05-01T00:00:00Z").unwrap(), prepare).await
+        Self::start_with(Clock::Replay, Moment::parse("2017-05-01T00:00:00Z").unwrap(), &VALIDATORS, prepare).await
     }
 
-    async fn start_with(clock: Clock, time: Moment, prepare: impl FnOnce(&Self)) -> Self {
+    pub(crate) async fn start_with(clock: Clock, time: Moment, names: &[&str], prepare: impl FnOnce(&Self)) -> Self {
         let turn = turn().await;
-        let network = Self::found_with(clock, time);
+        let network = Self::found_with(clock, time, names);
         prepare(&network);
-        for name in VALIDATORS {
+        for name in names {
             network.run(name);
         }
-        for name in VALIDATORS {
+        for name in names {
             network.until_ready(name).await;
             // All of them, since a test may kill one that a quorum does without.
             let client = network.client(name);
-            let others = VALIDATORS.len() - 1;
+            let others = names.len() - 1;
             let reaches_all = async || client.peers().await.is_ok_and(|peers| peers.len() == others);
             network.until(&format!("{name} reaches all others"), reaches_all).await;
         }
@@ -200,7 +200,7 @@ impl Network {
             let lines: Vec<&str> = log.lines().rev().take(20).collect();
             format!("{name}:\n{}\n", lines.into_iter().rev().collect::<Vec<_>>().join("\n"))
         };
-        VALIDATORS.iter().map(tail).collect()
+        self.testnet.names().iter().map(|name| tail(&name.as_str())).collect()
     }
 
     fn children(&self) -> std::sync::MutexGuard<'_, BTreeMap<String, Child>> {

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fs, io, path::Path, time::Duration};
 
-use plenary_core::{Clock, Demand, Digest, Genesis, MemberKey, Moment, Name, Record, RecordFile, Signer};
+use plenary_core::{Clock, Demand, Digest, Genesis, MemberKey, Moment, Name, Record, RecordFile, Signer, Subject};
 use plenary_node::config;
 use plenary_procedure::{
     record::{Reach, RecordType},
@@ -10,10 +10,10 @@ use plenary_procedure::{
 };
 use plenary_rpc::{
     answer::SubmissionState,
-    client::{Client, ClientError, transfer::Outgoing},
+    client::{Client, ClientError, Part, transfer::Outgoing},
 };
 use serde_json::{Value, json};
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 pub mod facts;
 pub mod history;
@@ -72,7 +72,12 @@ pub fn run(args: &DemoArgs, options: &Options, machine: &Machine, screen: &mut S
     testnet::note_start(&network, machine, screen);
     let member = |name: &str| network.person(name).map(|key| MemberKey::of(&key));
     let history = history::write(&Facts::read()?, &People(&member))?;
-    keep_digest(&home, &history, is_new)?;
+    let history = if keep_digest(&home, &history, is_new)? {
+        history
+    } else {
+        screen.say("  history     as another version played it; after plenary testnet reset this one plays its own");
+        History::default()
+    };
     keep_documents(&home.join("documents"), &history)?;
     testnet::runtime()?.block_on(play_and_wait(args, &network, &history, screen))
 }
@@ -167,6 +172,9 @@ async fn play(network: &Testnet, history: &History, screen: &mut Screen<'_>) -> 
     for (done, planned) in (1..).zip(&history.records) {
         let file = signed(network, ledger, planned, &ids)?;
         submit(&client, &file).await?;
+        if planned.record_type == RecordType::RULESET.as_str() {
+            await_next_keys(&client).await?;
+        }
         ids.extend(planned.label.clone().map(|label| (label, file.id())));
         if done % 25 == 0 || done == total {
             screen.say(&format!("  replaying   FG DLT's records {done}/{total}"));
@@ -174,6 +182,20 @@ async fn play(network: &Testnet, history: &History, screen: &mut Screen<'_>) -> 
     }
     if is_new {
         screen.say(&format!("  played      {total} records in {:.1} s", begun.elapsed().as_secs_f64()));
+    }
+    Ok(())
+}
+
+/// Lets the validators publish their next keys, as they do once edition 2 judges: the history would outrun those records.
+async fn await_next_keys(client: &Client) -> Result<(), Problem> {
+    let (subject, begun) = (Subject::parse("validators"), Instant::now());
+    while begun.elapsed() < PATIENCE {
+        let records = client.records(subject.as_ref(), &Part { limit: None, cursor: None }).await?.items;
+        let published = records.iter().filter(|line| line.record_type == RecordType::VALIDATORS_PREPARE.as_str());
+        if VALIDATORS.len() <= published.count() {
+            break;
+        }
+        sleep(Duration::from_millis(100)).await;
     }
     Ok(())
 }
@@ -252,8 +274,8 @@ pub fn signed(
     record.sign(&keys).map_err(|_| Problem::Defect("a record of the demonstration is malformed"))
 }
 
-/// Writes down the digest of the history; a ledger that holds another one cannot be continued.
-fn keep_digest(home: &Path, history: &History, is_new: bool) -> Result<(), Problem> {
+/// Writes down the digest of the history; whether the ledger holds this one, and not another version's.
+fn keep_digest(home: &Path, history: &History, is_new: bool) -> Result<bool, Problem> {
     let mut text = String::new();
     for PlannedRecord { at, record_type, signers, label: _, body } in &history.records {
         text.push_str(&format!("{at} {record_type} {signers:?} {body}\n"));
@@ -261,10 +283,10 @@ fn keep_digest(home: &Path, history: &History, is_new: bool) -> Result<(), Probl
     let digest = format!("{}\n", Digest::of(text.as_bytes()));
     let path = home.join("history");
     if is_new {
-        return fs::write(&path, digest).map_err(|error| Problem::file(&path, error));
+        return fs::write(&path, digest).map(|()| true).map_err(|error| Problem::file(&path, error));
     }
     match fs::read_to_string(&path) {
-        Ok(kept) if kept == digest => Ok(()),
+        Ok(kept) if Digest::parse(kept.trim_end()).is_some() => Ok(kept == digest),
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(Problem::file(&path, error)),
         Ok(_) | Err(_) => Err(TestnetProblem::OtherHistory { home: home.to_owned() }.into()),
     }

@@ -29,6 +29,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::{self, Author, FollowUp, document, draft::Draft, identity, review},
+    timezone,
 };
 
 /// A deliverable as it stands.
@@ -173,10 +174,13 @@ pub fn ask_patents(
     send_alone(RecordType::IPR_CALL, Capacity::Chair, (id, &body), (session, screen))
 }
 
-/// Closes a call whose time is over.
+/// Closes a call whose time is over, or as the chair one that was put in the room.
 pub fn close_call(id: &str, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let body = CallClose { call: called(id, session)? };
-    send_alone(RecordType::CALL_CLOSE, Capacity::Participant, (id, &body), (session, screen))
+    let is_in_the_room =
+        fetch(id, session)?.call.is_some_and(|call| call.mode == "meeting" && session.machine.now() <= call.closes.0);
+    let usual = if is_in_the_room { Capacity::Chair } else { Capacity::Participant };
+    send_alone(RecordType::CALL_CLOSE, usual, (id, &body), (session, screen))
 }
 
 /// Sends approved deliverables to the parent group.
@@ -209,8 +213,13 @@ fn end_of_day(session: &Session<'_>, days: u32) -> Result<Moment, Problem> {
     let established = lines.iter().find(|line| line.record_type == RecordType::GROUP_ESTABLISH.as_str());
     let established = established.ok_or(Problem::Defect("a group's chain does not begin with its establishment"))?;
     let body: GroupEstablish = lookup::body(&lookup::record(session, established.id.0)?)?;
-    let today = body.zone.date(session.machine.now());
-    let end = today.and_then(|today| today.plus_days(days)).and_then(|day| body.zone.ends(day));
+    // The table of the establishment may have run out.
+    let now = session.machine.now();
+    let zone =
+        timezone::table(&body.zone.name.to_string(), now, now.plus_ms(u64::from(days).saturating_mul(86_400_000)));
+    let zone = zone.ok().filter(|_| body.zone.runs_out().is_some()).unwrap_or(body.zone);
+    let today = zone.date(now);
+    let end = today.and_then(|today| today.plus_days(days)).and_then(|day| zone.ends(day));
     end.ok_or_else(|| Problem::usage("the day lies too far in the future", "give fewer days"))
 }
 

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use plenary_rpc::answer::{Group, RecordLine};
+use plenary_rpc::{
+    answer::{Group, RecordLine},
+    participation::Participation,
+};
 use serde::Serialize;
 
 use crate::{
@@ -16,14 +19,16 @@ use crate::{
     problem::Problem,
     screen::{Screen, record},
     submission::signers,
-    text::headed,
+    text::{headed, table},
 };
 
 /// Carries out a verb.
 pub fn run(verb: &GroupVerb, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     match verb {
         GroupVerb::Show => show(session, screen),
-        GroupVerb::Rules => rules::list(screen),
+        GroupVerb::Rules => rules::list(session, screen),
+        GroupVerb::Plans => answer::show(&PLANS, [("group", session.group()?.as_str().into())], session, screen),
+        GroupVerb::Participation => participation(session, screen),
         GroupVerb::Milestones => {
             let group = session.group()?.as_str().into();
             answer::show(&MILESTONES, [("group", group)], session, screen)
@@ -75,6 +80,34 @@ fn show(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem>
     session.show_notice(screen)?;
     screen.done("plenary meeting list")
 }
+
+fn participation(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
+    let group = Some(session.group()?);
+    let participants = session.remote.all(async |client, part| client.nouns(group, part).await)?;
+    let contributions = session.remote.all(async |client, part| client.nouns(group, part).await)?;
+    let counts = Participation::of(&participants.items, &contributions.items);
+    for (who, counts) in [("organisation", &counts.organizations), ("participant", &counts.people)] {
+        let rows = counts.iter().map(|(id, count)| vec![id.clone(), count.to_string()]);
+        screen.show(&format!("{}\n", table(&[who, "contributions"], rows)))?;
+    }
+    screen.json(&counts)?;
+    session.show_notice(screen)?;
+    screen.done("plenary contribution list")
+}
+
+const PLANS: Answer = Answer {
+    method: "group_getPlans",
+    parts: &[
+        Part { at: "/tasks", members: &[("task", "/id"), ("deliverables", "/deliverables"), ("title", "/title")] },
+        Part { at: "/meetings", members: &[("from", "/starts"), ("to", "/ends"), ("the group meets", "/title")] },
+        Part {
+            at: "/parent_meetings",
+            members: &[("from", "/starts"), ("to", "/ends"), ("its parent meets", "/title")],
+        },
+        Part { at: "/relations", members: &[("other body", "/body"), ("relation", "/kind"), ("since", "/since")] },
+    ],
+    next: "plenary group milestones",
+};
 
 /// The dates of a group.
 const MILESTONES: Answer = Answer {

@@ -47,7 +47,7 @@ fn announce(file: &Path, is_agreed: bool, session: &Session<'_>, screen: &mut Sc
     let now = session.machine.now();
     let body = notice::read(file, now, |path| document::read(path, session, screen))?;
     let parameters = lookup::parameters(session)?;
-    screen.say(&notice::calendar(&body, now, &parameters));
+    screen.say(&notice::calendar(&body, now, &parameters, &lookup::rules(session)));
     if notice::is_short(&body, now, &parameters) {
         screen.say("a deadline is shorter than the terms ask for: change it, or add [[departures]], and the chair signs as well");
     }

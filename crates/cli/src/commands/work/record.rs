@@ -95,6 +95,7 @@ fn submit(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result
     let partial = read(file)?;
     check_time(&partial, session)?;
     let record = partial.complete()?;
+    submission::enclosures::find(file, &record.record().body, session)?;
     if session.settings.is_dry_run {
         return submission::show_dry_run(session, screen, &partial, "nothing was sent (dry run)");
     }

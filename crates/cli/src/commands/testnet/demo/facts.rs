@@ -21,6 +21,17 @@ pub struct Facts {
     pub transmission: Transmission,
     /// What became of them there.
     pub disposals: Vec<Disposal>,
+    /// The bodies that its terms name.
+    pub relations: Vec<Relation>,
+}
+
+/// Bodies to which the group stands alike.
+#[derive(Clone, Debug, Deserialize)]
+pub struct Relation {
+    /// How.
+    pub kind: String,
+    /// Which.
+    pub bodies: Vec<String>,
 }
 
 /// The group.
@@ -173,7 +184,7 @@ pub struct Disposal {
     pub destination: String,
     /// The document that it became.
     pub became: String,
-    /// When.
+    /// The date of that document.
     pub date: String,
 }
 

@@ -21,6 +21,8 @@ use crate::{
     timezone,
 };
 
+mod founding;
+
 /// A record that is to be signed: when, of which type, by whom, saying what.
 #[derive(Clone, Debug)]
 pub struct PlannedRecord {
@@ -45,6 +47,7 @@ pub struct PlannedDocument {
 }
 
 /// The records and the documents that they name.
+#[derive(Default)]
 pub struct History {
     /// In the order of their time.
     pub records: Vec<PlannedRecord>,
@@ -62,16 +65,6 @@ const PEOPLE: [(&str, &str, &str, &str); 8] = [
     ("delegate-b", "regulator-b", "BR", "member-state"),
     ("delegate-c", "university-c", "ES", "academia"),
     ("delegate-d", "operator-a", "KR", "sector-member"),
-];
-
-/// The organisations that are named in the sources, and the fictitious ones.
-const ORGANIZATIONS: [(&str, &str, &str, &str); 6] = [
-    ("swisscom", "Swisscom", "CH", "sector-member"),
-    ("caict", "China Academy of Information and Communications Technology", "CN", "sector-member"),
-    ("bank-of-russia", "Bank of Russia", "RU", "member-state"),
-    ("operator-a", "Operator A (fictitious)", "KR", "sector-member"),
-    ("regulator-b", "Regulator B (fictitious)", "BR", "member-state"),
-    ("university-c", "University C (fictitious)", "ES", "academia"),
 ];
 
 /// The chair's role and key.
@@ -111,9 +104,10 @@ pub fn write(facts: &Facts, people: &People<'_>) -> Result<History, Problem> {
     for (name, ..) in PEOPLE {
         keys.insert(name, (people.0)(name)?);
     }
-    let history = History { records: Vec::new(), documents: Vec::new() };
-    let mut writer = Writer { facts, keys, history, manifests: BTreeMap::new() };
+    let mut writer = Writer { facts, keys, history: History::default(), manifests: BTreeMap::new() };
+    writer.activate(people)?;
     writer.found()?;
+    writer.annex()?;
     writer.enroll()?;
     writer.first_meeting()?;
     writer.work_items()?;
@@ -223,53 +217,7 @@ impl Writer<'_> {
         timezone::table(name, moment(first)?, moment(last)?)
     }
 
-    fn found(&mut self) -> Result<(), Problem> {
-        let parameters = &self.facts.parameters;
-        let parameters = json!({
-            "contribution_days": parameters.contribution_days.value,
-            "notice_days": parameters.notice_days.value,
-            "registration_days": parameters.registration_days.value,
-            "entry_days": 3,
-            "lifetime_months": parameters.lifetime_months.value,
-            "call_days": 28,
-            "recall_days": 21,
-            "transmission_days": parameters.transmission_days.value,
-            "vice_chairs": "first-meeting",
-            "language": parameters.language.value,
-            "first_meeting_by": [parameters.first_meeting_by.value],
-        });
-        let terms = self.document("terms-of-reference", "Terms of reference of FG DLT, annexed to TSB Circular 33");
-        let ruleset = json!({
-            "title": "Terms of reference of FG DLT",
-            "edition": "TSB Circular 33, Annex 1, 7 June 2017",
-            "document": terms,
-            "parameters": parameters,
-        });
-        self.record("2017-05-04T12:00:00Z", "ruleset", &[("parent", "tsag")], ruleset)?;
-        self.label("terms");
-        let decision = &self.facts.group.decision;
-        let zone = self.zone(&self.facts.group.zone, "2017-05-01T00:00:00Z", "2020-02-01T00:00:00Z")?;
-        let establish = json!({
-            "title": self.facts.group.name,
-            "prefix": "DLT",
-            "secretariat": "tsb",
-            "ruleset": "record terms",
-            "zone": zone,
-            "decision": {"meeting": decision.meeting, "from": decision.first_day, "to": decision.last_day},
-        });
-        self.record("2017-05-04T12:01:00Z", "group.establish", &[("parent", "tsag")], establish)
-    }
-
     fn enroll(&mut self) -> Result<(), Problem> {
-        for (at, (id, title, country, category)) in (0..).zip(ORGANIZATIONS) {
-            let body = json!({"id": id, "title": title, "country": country, "category": category});
-            self.record(
-                &format!("2017-05-04T12:02:{at:02}Z"),
-                "organization.register",
-                &[("secretariat", "tsb")],
-                body,
-            )?;
-        }
         let notice = Digest::of(b"privacy notice of the demonstration").to_string();
         for (at, (name, organization, country, category)) in (0..).zip(PEOPLE) {
             let key = self.keys.get(name).map(ToString::to_string).unwrap_or_default();
@@ -359,10 +307,13 @@ impl Writer<'_> {
             let body = json!({"id": group.id, "title": group.title, "decision": group_decision("1")});
             self.record(&format!("2017-10-18T10:00:{at:02}Z"), "wg.create", &[CHAIR], body)?;
         }
+        let what = "Decision on the vice-chairs: they were chosen at meeting 1; no source says on which of its days";
+        let mut decision = object(group_decision("1"));
+        decision.insert("document".to_owned(), self.document("day-of-the-vice-chairs", what));
         for (at, name) in (0..).zip(["vice-caict", "vice-bank"]) {
             let body = json!({
                 "role": "vice-chair", "who": self.pid(name)?, "membership": "member",
-                "decision": group_decision("1"), "from": "2017-10-19T09:00:00Z",
+                "decision": decision, "from": "2017-10-19T09:00:00Z",
             });
             self.record(&format!("2017-10-19T09:00:{at:02}Z"), "role.appoint", &[CHAIR], body)?;
         }
@@ -390,10 +341,13 @@ impl Writer<'_> {
                 5..=19 => format!("2017-10-06T08:{number:02}:00Z"),
                 _ => format!("2017-10-09T08:{number:02}:00Z"),
             };
+            let own = PEOPLE.iter().filter(|(name, ..)| *name == who).map(|(_, organization, ..)| *organization);
+            // The one that is known was a joint one (S23).
+            let sources: Vec<&str> = own.chain((number == 1).then_some("pboc-dci")).collect();
             let document = self.document(&format!("contribution-{number:02}"), &title);
             let body = json!({
                 "meeting": "1", "title": title, "purpose": "proposal", "language": "en", "layout": "template",
-                "documents": [document], "copyright": "acknowledged",
+                "documents": [document], "copyright": "acknowledged", "sources": sources,
             });
             self.record(&at, "contribution.submit", &[("participant", who)], body)?;
         }
@@ -598,9 +552,10 @@ impl Writer<'_> {
         for (at, disposal) in (0..).zip(&self.facts.disposals.clone()) {
             let body = json!({
                 "deliverable": disposal.deliverable, "outcome": "transferred",
-                "destination": disposal.destination, "became": disposal.became,
+                "destination": format!("{} (SYNTHETIC record: no source says who passed it on, or when)", disposal.destination),
+                "became": format!("{} of {}, dated {}", disposal.became, disposal.destination, disposal.date),
             });
-            self.record(&format!("{}T12:00:{at:02}Z", disposal.date), "parent.dispose", &[("parent", "tsag")], body)?;
+            self.record(&format!("2019-10-18T12:00:{at:02}Z"), "parent.dispose", &[("parent", "tsag")], body)?;
         }
         Ok(())
     }
