@@ -29,7 +29,7 @@ const BEGINNINGS = {
 /** What macOS and Windows leave in a folder unasked. */
 const CLUTTER = /^(\.DS_Store|\._.*|desktop\.ini|Thumbs\.db)$/i;
 
-/** The files that came within the folder of a receipt, whose document lies beside that folder and not in it. */
+/** The files that were dropped within the folder of a receipt, whose document lies beside that folder and not in it. */
 const inReceipts = new WeakSet();
 
 /** More than any part of a receipt may have: what is longer is refused by its length. */
@@ -64,7 +64,8 @@ function partOf({ name: given }, start) {
 async function claimOf(file) {
   const start = await beginning(file);
   const part = partOf(file, start);
-  const isStray = part === 'document' && (CLUTTER.test(file.name) || inReceipts.has(file));
+  const isInReceipt = inReceipts.has(file) || file.webkitRelativePath?.includes('.receipt/');
+  const isStray = part === 'document' && (CLUTTER.test(file.name) || isInReceipt);
   if (isStray) return { file, part: 'unused' };
   const isPacked = /\.(gz|tgz|zip|xz|bz2|zst|7z)$/i.test(file.name);
   return { file, part, isPacked, isAlike: start.startsWith(BEGINNINGS[part.replace(/^[0-9]{4}\./, '')] ?? '') };
