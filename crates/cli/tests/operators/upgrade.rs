@@ -204,10 +204,10 @@ fn receipts_and_dossiers_are_those_that_the_released_program_gave() {
 
 /// Validators of the release before and of this one in every mixture, with a record between any two steps.
 #[test]
-#[ignore = "needs the program of the release before, whose path is PLENARY_RELEASED"]
+#[ignore = "needs the program of the release before, whose path is RELEASED"]
 fn validators_are_upgraded_one_by_one_while_records_come_in() {
     let machine = Machine::new();
-    let mut released = Command::new(std::env::var_os("PLENARY_RELEASED").expect("PLENARY_RELEASED"));
+    let mut released = Command::new(std::env::var_os("RELEASED").expect("RELEASED"));
     let up = released.args(["testnet", "up", "--home"]).arg(machine.network()).output().unwrap();
     assert!(up.status.success(), "{up:?}");
     let urls = VALIDATORS.map(|name| machine.url(name));
