@@ -272,6 +272,12 @@ fn check(home: &Path, ledger: &str, file: &Path, receipt: &Path, code: i32) {
     assert_eq!(audited.status.code(), Some(code), "{}", text(&audited));
 }
 
+/// How the logs of the nodes end, for whoever has to find out why one is gone.
+fn last_words(home: &Path) -> String {
+    let network = Testnet::open(&state(home)).unwrap();
+    network.names().iter().map(|name| format!("{name}: {:#?}\n", network.last_words(name, 8).unwrap().1)).collect()
+}
+
 /// Types what a document shows, line by line, in a shell that knows `plenary`.
 fn type_all(document: &str, part: &str) {
     let _alone = alone();
@@ -296,7 +302,7 @@ fn type_all(document: &str, part: &str) {
         at_home(&mut shell, home);
         shell.args(["-euc", &format!("{exports}{typed}")]).current_dir(state(home).join("documents"));
         let output = shell.env("PATH", &path).env("PLENARY_NODE", &demo.url).output().unwrap();
-        assert_eq!(output.status.code(), Some(code), "{command}\n{}", text(&output));
+        assert_eq!(output.status.code(), Some(code), "{command}\n{}{}", text(&output), last_words(home));
         let is_done = code == 0 && command.starts_with("plenary ");
         let talk = String::from_utf8_lossy(&output.stderr);
         assert!(!is_done || talk.lines().last().is_some_and(|line| line.starts_with("next: ")), "{command}\n{talk}");

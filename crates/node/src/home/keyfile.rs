@@ -1,9 +1,9 @@
 //! Key files: OpenSSH private keys that only their owner can read.
 
 use std::{
-    fs::{self, OpenOptions},
+    fs,
     io::{self, Write as _},
-    os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _},
+    os::unix::fs::PermissionsExt as _,
     path::{Path, PathBuf},
 };
 
@@ -13,6 +13,7 @@ use ssh_key::{
     private::{Ed25519Keypair, Ed25519PrivateKey, KeypairData},
     public::Ed25519PublicKey,
 };
+use tempfile::NamedTempFile;
 use thiserror::Error;
 use zeroize::Zeroizing;
 
@@ -20,7 +21,7 @@ use crate::{
     home::{
         hand_over,
         openssh::{self, Hold},
-        quoted, sync_parent,
+        parent, quoted, sync_parent,
     },
     saved,
 };
@@ -107,9 +108,12 @@ pub fn create(path: &Path, secret: &SigningKey) -> Result<(), KeyFileError> {
     // The check number only tells a wrong passphrase; there is none here.
     let key = PrivateKey::new(KeypairData::Ed25519(pair), "").map_err(|_| format())?;
     let text = key.to_openssh(LineEnding::LF).map_err(|_| format())?;
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).map_err(io)?;
-    let written = file.write_all(text.as_bytes()).and_then(|()| hand_over(path)).and_then(|()| file.sync_all());
-    written.and_then(|()| sync_parent(path)).map_err(io)
+    // It gets its name once it is whole: a running node reads its keys at any moment, and so does one that was killed.
+    let mut file = NamedTempFile::with_prefix_in(".new-", parent(path)).map_err(io)?;
+    let written = file.write_all(text.as_bytes()).and_then(|()| hand_over(file.path()));
+    written.and_then(|()| file.as_file().sync_all()).map_err(io)?;
+    file.persist_noclobber(path).map_err(|refused| io(refused.error))?;
+    sync_parent(path).map_err(io)
 }
 
 #[cfg(test)]
@@ -131,6 +135,22 @@ mod tests {
             fs::set_permissions(&path, fs::Permissions::from_mode(mode)).unwrap();
             assert_eq!(read_credential(&path).is_ok(), is_read, "{mode:o}");
         }
+    }
+
+    /// A node's loop reads its cosigning keys while the next one is made.
+    #[test]
+    fn a_key_file_is_whole_or_absent() {
+        let folder = tempfile::tempdir().unwrap();
+        let paths: Vec<PathBuf> = (0..200).map(|number| folder.path().join(number.to_string())).collect();
+        let secret = SigningKey::from_bytes(&[7; 32]);
+        std::thread::scope(|scope| {
+            let maker = scope.spawn(|| paths.iter().for_each(|path| create(path, &secret).unwrap()));
+            for path in &paths {
+                while !path.exists() && !maker.is_finished() {}
+                assert_eq!(read(path).unwrap(), secret);
+            }
+        });
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), paths.len());
     }
 
     #[test]
