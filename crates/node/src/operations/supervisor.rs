@@ -60,9 +60,10 @@ impl Supervisor {
         }
     }
 
-    /// Tells that the node has started, and from then on how it is, until it stops.
+    /// Tells that the node has started, and from then on how it is, until it is to stop.
     pub(crate) async fn accompany(self, node: Arc<Shared>, mut stop: watch::Receiver<bool>) {
         self.tell("READY=1");
+        let _farewell = Farewell(&self);
         loop {
             let status = node.status.get();
             let (watchdog, agreement, ledger) =
@@ -73,7 +74,7 @@ impl Supervisor {
                 self.tell("WATCHDOG=1");
             }
             if timeout(self.every, stop.wait_for(|stop| *stop)).await.is_ok() {
-                return self.tell("STOPPING=1");
+                return;
             }
         }
     }
@@ -81,6 +82,15 @@ impl Supervisor {
     fn tell(&self, what: &str) {
         // It is told again soon, and nothing depends on it here.
         drop(self.socket.send(what.as_bytes()));
+    }
+}
+
+/// Tells that the node stops, also where that goes so fast that its tasks are cut off before they hear of it.
+struct Farewell<'a>(&'a Supervisor);
+
+impl Drop for Farewell<'_> {
+    fn drop(&mut self) {
+        self.0.tell("STOPPING=1");
     }
 }
 
