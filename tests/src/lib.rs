@@ -18,6 +18,7 @@ pub mod markup;
 pub mod mutation;
 pub mod node;
 pub mod others;
+pub mod passkey;
 pub mod peer;
 pub mod random;
 pub mod records;

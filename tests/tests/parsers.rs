@@ -13,7 +13,7 @@ use plenary_core::{
     Policy, Receipt, Record, RecordEntry, RecordFile, Seal, Subject, add_checkpoint::AddCheckpoint, archive,
     commitment::Disclosure, json, record::line_of, tile::Tile,
 };
-use plenary_node::saved;
+use plenary_input::saved;
 use plenary_procedure::{
     meeting::attendee::Listed,
     state::correction::FieldPath,

@@ -10,7 +10,7 @@ use std::{
 /// The crates of this workspace that each crate may depend on.
 ///
 /// None may depend on `plenary-tests`, but for its own tests: those are no program's.
-const ARROWS: [(&str, &[&str]); 13] = [
+const ARROWS: [(&str, &[&str]); 14] = [
     ("core", &[]),
     ("procedure", &["core"]),
     ("consensus", &["core"]),
@@ -18,12 +18,13 @@ const ARROWS: [(&str, &[&str]); 13] = [
     ("store", &["core", "procedure"]),
     ("shelf", &["core"]),
     ("hygiene", &[]),
+    ("input", &["core", "procedure", "hygiene"]),
     ("vault", &["core", "procedure"]),
     ("verifier", &["core", "procedure"]),
     ("rpc", &["core", "procedure", "shelf"]),
-    ("explorer", &["core", "procedure", "rpc", "verifier"]),
-    ("node", &["core", "procedure", "consensus", "net", "store", "shelf", "vault", "rpc", "explorer"]),
-    ("cli", &["core", "procedure", "node", "vault", "hygiene", "verifier", "rpc"]),
+    ("explorer", &["core", "procedure", "input", "rpc", "vault", "verifier"]),
+    ("node", &["core", "procedure", "consensus", "net", "store", "shelf", "vault", "input", "rpc", "explorer"]),
+    ("cli", &["core", "procedure", "node", "vault", "hygiene", "input", "verifier", "rpc"]),
 ];
 
 /// The one crate that may depend on a heavy library.

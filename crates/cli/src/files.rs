@@ -8,10 +8,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use plenary_node::{
-    home::{self, sync_parent},
-    saved::{self, SavedError},
-};
+use plenary_input::saved::{self, SavedError};
+use plenary_node::home::{self, sync_parent};
 
 use crate::problem::Problem;
 

@@ -4,5 +4,4 @@ pub mod commands;
 pub mod form;
 pub mod notice;
 pub mod record;
-pub mod sheet;
 pub mod spelling;

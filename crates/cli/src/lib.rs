@@ -10,7 +10,7 @@
 //! | `forms` | records as people write them, and the commands that are made of them |
 //! | `submission` | a record's way to the ledger: its signers, its files, and its receipt |
 //! | `client` | the connection to a node, with the settings and keys of the person who asks |
-//! | `files`, `timezone` | texts and times as people write them |
+//! | `files` | the files that people name |
 //! | `screen`, `text` | the output |
 //! | `problem`, `exit` | why a command failed, and its exit code |
 
@@ -37,13 +37,15 @@ pub mod problem;
 pub mod screen;
 pub mod submission;
 pub mod text;
-pub mod timezone;
 
 /// The program: reads what was typed, does it, and ends with its exit code.
 pub fn main() -> ExitCode {
     // Not locked: a node logs to standard error from other threads.
     let (mut data, mut talk) = (io::stdout(), io::stderr());
     plenary_node::process::forbid_core_dumps();
+    if let Some(exit) = plenary_input::isolated::serve() {
+        return exit;
+    }
     let exit = match std::env::args_os().map(OsString::into_string).collect::<Result<Vec<_>, _>>() {
         Ok(typed) => run_before(io::stdin().is_terminal(), &typed, &Machine::current(), (&mut data, &mut talk)),
         Err(_) => {

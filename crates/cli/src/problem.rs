@@ -9,7 +9,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use plenary_core::{Digest, Object, RecordError};
+use plenary_core::{Digest, Object, PartialError, RecordError};
+use plenary_input::error::InputError;
 use plenary_node::{
     config::ConfigError,
     error::NodeError,
@@ -226,6 +227,23 @@ impl From<KeyFileError> for Problem {
 impl From<JournalFileError> for Problem {
     fn from(error: JournalFileError) -> Self {
         NodeError::from(error).into()
+    }
+}
+
+impl From<PartialError> for Problem {
+    fn from(error: PartialError) -> Self {
+        let remedy = match error {
+            PartialError::Record(error) => return Self::Record(error),
+            PartialError::SignedTwice(_) => "let the next signer sign with another key",
+            PartialError::Missing(_) => "pass the file on; they sign it with plenary record sign FILE",
+        };
+        Self::RecordStep { what: error.to_string(), remedy: remedy.to_owned() }
+    }
+}
+
+impl From<InputError> for Problem {
+    fn from(InputError { what, remedy }: InputError) -> Self {
+        Self::usage(what, remedy)
     }
 }
 

@@ -5,7 +5,7 @@ use std::{
     time::Duration,
 };
 
-use plenary_core::{Digest, Record, RecordFile, Signer};
+use plenary_core::{Digest, PartialRecord, Record, RecordFile, Signer};
 use plenary_procedure::record::{Capacity, RecordType};
 use plenary_rpc::{
     answer::{Submission, SubmissionState},
@@ -22,7 +22,6 @@ use crate::{
     screen::{Screen, record::recorded},
     submission::{
         draft::Draft,
-        partial_record::PartialRecord,
         receipt::{RECEIPT_PAUSE, default_folder, save_receipt, short},
         receipt_folder::ReceiptFolder,
         review::Review,
@@ -35,7 +34,6 @@ pub mod draft;
 pub mod enclosures;
 pub mod hygiene;
 pub mod identity;
-pub mod partial_record;
 pub mod receipt;
 pub mod receipt_folder;
 pub mod review;

@@ -299,7 +299,8 @@ fn authority(value: &Value) -> Option<Authority> {
     Some(Authority {
         who: Name::parse(text("who")?)?,
         role: Name::parse(text("as")?)?,
-        key: MemberKey::parse(text("key")?).ok()?,
+        // A ledger begins under rules that know no passkeys.
+        key: MemberKey::parse(text("key")?).ok().filter(|key| key.passkey().is_none())?,
     })
 }
 

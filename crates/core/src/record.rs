@@ -23,6 +23,8 @@ use crate::{
     time::Moment,
 };
 
+pub mod partial;
+
 /// The largest record file, in bytes.
 pub const FILE_BYTES_MAX: usize = 49_152;
 

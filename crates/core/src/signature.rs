@@ -2,7 +2,7 @@
 //!
 //! `ssh-key` only parses. Ed25519 is verified by `keys::verify_strict`, for
 //! keys in files and agents (`ssh-ed25519`) and for hardware keys
-//! (`sk-ssh-ed25519@openssh.com`) alike.
+//! (`sk-ssh-ed25519@openssh.com`) alike. What browsers sign stands in `passkey`.
 
 use std::fmt;
 
@@ -15,9 +15,12 @@ use ssh_key::{
 };
 use thiserror::Error;
 
+use self::passkey::{Passkey, PasskeySignature};
 use crate::keys;
 
-/// The longest armoured signature, in bytes; a hardware key's takes about 400.
+pub mod passkey;
+
+/// The longest armoured signature of an Ed25519 key, in bytes; a hardware key's takes about 400.
 pub const ARMOUR_BYTES_MAX: usize = 1_024;
 
 /// The longest name of what a hardware key is bound to.
@@ -67,6 +70,13 @@ enum KeyKind {
     SecurityKey {
         application: String,
     },
+    Passkey(Box<Passkey>),
+}
+
+impl From<Passkey> for MemberKey {
+    fn from(passkey: Passkey) -> Self {
+        Self { public: *passkey.x(), kind: KeyKind::Passkey(Box::new(passkey)) }
+    }
 }
 
 impl MemberKey {
@@ -82,6 +92,9 @@ impl MemberKey {
 
     /// Reads one line of OpenSSH's public key format.
     pub fn parse(text: &str) -> Result<Self, SignatureError> {
+        if let Some(passkey) = Passkey::parse(text) {
+            return Ok(passkey.into());
+        }
         let key = PublicKey::from_openssh(text).map_err(|_| SignatureError::Key)?;
         if !key.comment().is_empty() {
             return Err(SignatureError::KeyComment);
@@ -92,11 +105,17 @@ impl MemberKey {
 
     /// The fingerprint as `ssh-keygen -l` shows it.
     pub fn fingerprint(&self) -> String {
-        let blob = PublicKey::from(self.data()).to_bytes().unwrap_or_default();
+        let plain = || PublicKey::from(self.data()).to_bytes().unwrap_or_default();
+        let blob = self.passkey().map_or_else(plain, Passkey::blob);
         format!("SHA256:{}", BASE64_STANDARD_NO_PAD.encode(Sha256::digest(&blob)))
     }
 
-    /// The 32 bytes of the Ed25519 public key (RFC 8032).
+    /// The passkey that it is, if it is one.
+    pub fn passkey(&self) -> Option<&Passkey> {
+        if let KeyKind::Passkey(passkey) = &self.kind { Some(passkey) } else { None }
+    }
+
+    /// The 32 bytes of the Ed25519 public key (RFC 8032); of a passkey, its point's X.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.public
     }
@@ -118,13 +137,17 @@ impl MemberKey {
         Ok((member, point))
     }
 
+    /// What a hardware key is bound to.
+    fn application(&self) -> Option<&str> {
+        if let KeyKind::SecurityKey { application } = &self.kind { Some(application) } else { None }
+    }
+
+    /// An Ed25519 key as the library holds it.
     fn data(&self) -> KeyData {
         let public = Ed25519PublicKey(self.public);
-        match &self.kind {
-            KeyKind::Ed25519 => KeyData::Ed25519(public),
-            KeyKind::SecurityKey { application } => {
-                KeyData::SkEd25519(ssh_key::public::SkEd25519::new(public, application.clone()))
-            }
+        match self.application() {
+            None => KeyData::Ed25519(public),
+            Some(application) => KeyData::SkEd25519(ssh_key::public::SkEd25519::new(public, application)),
         }
     }
 }
@@ -136,7 +159,10 @@ fn is_application(text: &str) -> bool {
 
 impl fmt::Display for MemberKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&PublicKey::from(self.data()).to_openssh().map_err(|_| fmt::Error)?)
+        match self.passkey() {
+            Some(passkey) => passkey.fmt(f),
+            None => f.write_str(&PublicKey::from(self.data()).to_openssh().map_err(|_| fmt::Error)?),
+        }
     }
 }
 
@@ -150,6 +176,17 @@ impl fmt::Debug for MemberKey {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Signature {
     key: MemberKey,
+    scheme: Scheme,
+}
+
+#[derive(Clone, Debug, Eq, PartialEq)]
+enum Scheme {
+    Ed25519(Ed25519Signature),
+    Passkey(PasskeySignature),
+}
+
+#[derive(Clone, Debug, Eq, PartialEq)]
+struct Ed25519Signature {
     /// The key's point, which is costly to find.
     point: VerifyingKey,
     bytes: [u8; 64],
@@ -160,6 +197,16 @@ pub struct Signature {
 impl Signature {
     /// Reads one armoured signature made for `namespace`.
     pub fn parse(armour: &str, namespace: &'static str) -> Result<Self, SignatureError> {
+        Self::parse_ed25519(armour, namespace).or_else(|error| {
+            let signature = PasskeySignature::parse(armour).ok_or(error)?;
+            if signature.namespace != namespace {
+                return Err(SignatureError::Namespace { found: signature.namespace, expected: namespace });
+            }
+            Ok(Self { key: signature.key.clone().into(), scheme: Scheme::Passkey(signature) })
+        })
+    }
+
+    fn parse_ed25519(armour: &str, namespace: &'static str) -> Result<Self, SignatureError> {
         if armour.len() > ARMOUR_BYTES_MAX {
             return Err(SignatureError::Armour);
         }
@@ -175,14 +222,14 @@ impl Signature {
         }
         let (key, point) = MemberKey::from_data(sig.public_key())?;
         let (bytes, trailer) = sig.signature_bytes().split_first_chunk::<64>().ok_or(SignatureError::Armour)?;
-        let expected = match key.kind {
-            KeyKind::Ed25519 => (Algorithm::Ed25519, 0),
-            KeyKind::SecurityKey { .. } => (Algorithm::SkEd25519, 5),
+        let expected = match key.application() {
+            None => (Algorithm::Ed25519, 0),
+            Some(_) => (Algorithm::SkEd25519, 5),
         };
         if (sig.algorithm(), trailer.len()) != expected {
             return Err(SignatureError::Armour);
         }
-        Ok(Self { key, point, bytes: *bytes, trailer: trailer.to_vec() })
+        Ok(Self { key, scheme: Scheme::Ed25519(Ed25519Signature { point, bytes: *bytes, trailer: trailer.to_vec() }) })
     }
 
     /// Splits `text` after its first armoured signature.
@@ -200,11 +247,21 @@ impl Signature {
     pub fn verify(&self, message: &[u8], namespace: &'static str) -> Result<(), SignatureError> {
         let invalid = || SignatureError::Invalid(self.key.clone());
         let signed = SshSig::signed_data(namespace, HashAlg::Sha512, message).map_err(|_| invalid())?;
-        let signed = match &self.key.kind {
-            KeyKind::Ed25519 => signed,
-            KeyKind::SecurityKey { application } => self.hardware_message(application, &signed).ok_or_else(invalid)?,
+        let holds = match &self.scheme {
+            Scheme::Ed25519(signature) => signature.holds(self.key.application(), signed),
+            Scheme::Passkey(signature) => signature.holds(&signed),
         };
-        if keys::verify_with(&self.point, &signed, &self.bytes) { Ok(()) } else { Err(invalid()) }
+        if holds { Ok(()) } else { Err(invalid()) }
+    }
+}
+
+impl Ed25519Signature {
+    fn holds(&self, application: Option<&str>, signed: Vec<u8>) -> bool {
+        let message = match application {
+            None => Some(signed),
+            Some(application) => self.hardware_message(application, &signed),
+        };
+        message.is_some_and(|message| keys::verify_with(&self.point, &message, &self.bytes))
     }
 
     /// What a hardware key signs (OpenSSH, `PROTOCOL.u2f`); it must attest that it was touched.
@@ -304,11 +361,12 @@ mod tests {
                 public: secret().verifying_key().to_bytes(),
             };
             let point = secret().verifying_key();
-            let mut signature = Signature { key, point, bytes: [0; 64], trailer: vec![flags, 0, 0, 0, 9] };
+            let mut signature = Ed25519Signature { point, bytes: [0; 64], trailer: vec![flags, 0, 0, 0, 9] };
             let signed = SshSig::signed_data(NAMESPACE, HashAlg::Sha512, b"one\n").unwrap();
             let digest = |bytes: &[u8]| -> [u8; 32] { Sha256::digest(bytes).into() };
             let message = [&digest(b"ssh:")[..], &[flags, 0, 0, 0, 9], &digest(&signed)].concat();
             signature.bytes = keys::sign(&secret(), &message);
+            let signature = Signature { key, scheme: Scheme::Ed25519(signature) };
             assert_eq!(signature.verify(b"one\n", NAMESPACE).is_ok(), is_valid, "flags {flags}");
         }
     }

@@ -15,6 +15,7 @@ use std::{
 };
 
 use plenary_core::Name;
+use plenary_input::saved::{self, SavedError};
 use plenary_procedure::{
     state::Visibility,
     values::{Edition, Text},
@@ -28,7 +29,6 @@ use toml::{Table, Value, de::DeTable};
 use crate::{
     config::setting::{DefaultValue, Kind, SETTINGS, Setting, ValueSource},
     log,
-    saved::{self, SavedError},
 };
 
 /// The file's name in a node's home.

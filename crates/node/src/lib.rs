@@ -17,7 +17,6 @@ mod opening;
 pub mod operations;
 mod peers;
 pub mod process;
-pub mod saved;
 mod shared;
 mod signer;
 mod start;

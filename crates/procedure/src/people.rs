@@ -1,6 +1,7 @@
 //! People and organisations: who they are, their keys and their roles.
 
 pub mod affiliation;
+pub mod device;
 pub mod erasure;
 pub mod interest;
 pub mod key;

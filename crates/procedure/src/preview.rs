@@ -1,5 +1,7 @@
 //! What the rules would say to a record that is not signed yet. It decides nothing, and nothing of it is kept.
 
+use std::collections::BTreeMap;
+
 use plenary_core::{Digest, MemberKey, Moment, Record, Signer, Subject};
 
 use crate::{
@@ -18,25 +20,27 @@ pub struct Unsigned<'a> {
     pub record: &'a Record,
     /// Its id.
     pub id: Digest,
-    /// The key of one of its signers, counted from zero; the others are taken to sign with their keys in force.
-    pub key: Option<(usize, MemberKey)>,
+    /// The keys of some of its signers, counted from zero; the others are taken to sign with their oldest keys in force.
+    pub keys: BTreeMap<usize, MemberKey>,
 }
 
 /// Applies a record as the block after `head` would, if it were closed when the record is signed.
 pub fn preview<V: View>(
     (ledger, head): (&Ledger, &Head),
     view: &V,
-    Unsigned { record, id, key }: Unsigned<'_>,
+    Unsigned { record, id, keys: given }: Unsigned<'_>,
 ) -> Result<Result<Applied, Refusal>, ExecuteError<V::Error>> {
     let height = head.height.next().ok_or(ExecuteError::Unsound("no height is left"))?;
     let time = record.signed.max(head.time.plus_ms(1));
     let activations = state::<Activations, V>(view, Activations::subject()).map_err(ExecuteError::Base)?;
     let context = ledger.context((height, time), activations.as_ref())?;
-    let keys = record.signers.iter().enumerate().map(|(at, signer)| match &key {
-        Some((of, key)) if *of == at => Ok(key.to_string()),
-        Some(_) | None => key_in_force(view, record, signer, time).map(Option::unwrap_or_default),
-    });
-    let keys = keys.collect::<Result<_, _>>().map_err(ExecuteError::Base)?;
+    let mut keys = Vec::new();
+    for (at, signer) in record.signers.iter().enumerate() {
+        keys.push(match given.get(&at) {
+            Some(key) => key.to_string(),
+            None => key_in_force(view, record, signer, (time, &keys)).map_err(ExecuteError::Base)?.unwrap_or_default(),
+        });
+    }
     match apply_signed(Signed { record, id, keys }, &context, view) {
         Ok(applied) => Ok(Ok(applied)),
         Err(ApplyError::Refused(refusal)) => Ok(Err(*refusal)),
@@ -44,7 +48,12 @@ pub fn preview<V: View>(
     }
 }
 
-fn key_in_force<V: View>(view: &V, record: &Record, signer: &Signer, time: Moment) -> Result<Option<String>, V::Error> {
+fn key_in_force<V: View>(
+    view: &V,
+    record: &Record,
+    signer: &Signer,
+    (time, used): (Moment, &[String]),
+) -> Result<Option<String>, V::Error> {
     let (who, stated) = (&signer.who, |field| Some(record.body.get(field)?.as_str()?.to_owned()));
     let keys: Option<Keys> = match (Capacity::parse(signer.role.as_str()), Pid::parse(who.as_str()), &record.group) {
         (Some(Capacity::NewKey), ..) => return Ok(stated("key")),
@@ -60,7 +69,10 @@ fn key_in_force<V: View>(view: &V, record: &Record, signer: &Signer, time: Momen
         }
         _ => state::<Organization, V>(view, Subject::parse(&format!("organization/{who}")))?.map(|it| it.keys),
     };
-    Ok(keys.and_then(|keys| Some(keys.periods().iter().rfind(|period| period.from.0 <= time)?.key.clone())))
+    let keys = keys.unwrap_or_default();
+    let last = || keys.periods().iter().rfind(|period| period.from.0 <= time);
+    let found = keys.in_force(time).min_by_key(|period| used.contains(&period.key)).or_else(last);
+    Ok(found.map(|period| period.key.clone()))
 }
 
 fn state<T: Noun, V: View>(view: &V, subject: Option<Subject>) -> Result<Option<T>, V::Error> {

@@ -68,6 +68,10 @@ rules! {
     L19 = "From edition 2 on, the secretariat renews a group's table of offsets; a record that is judged beyond its end says so, since a day may then begin an hour off.";
     /// Typing errors.
     L20 = "From edition 2 on, the secretariat corrects typing errors in a title or in an organisation's name: three characters, or a quarter of them.";
+    /// Passkeys.
+    L21 = "From edition 2 on, a member's key may be a passkey; one of localhost only on a ledger that replays the past.";
+    /// Several keys.
+    L22 = "From edition 2 on, a key in force and a new one sign for adding it. A person's key ends itself; another one is ended by two of theirs that are 14 days old, or by the secretariat.";
 
     /// Group ids are unique.
     R01 = "A group is established once." first "circular 1 (2017)";

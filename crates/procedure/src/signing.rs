@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use crate::{
     act::{Act, Signatory, Stop},
-    people::{leave, role},
+    people::{device, leave, role},
     record::{Capacity, RecordRefusal, Refusal, Signing},
     rules,
     state::{ChairSigning, Contribution, Organization, Paper, Participant, Role, Validators},
@@ -13,6 +13,7 @@ use crate::{
 };
 
 pub(crate) fn check(act: &mut Act<'_>) -> Result<(), Stop> {
+    device::check_passkeys(act)?;
     check_set(act)?;
     for signatory in act.signatories().to_vec() {
         if [Capacity::NewKey, Capacity::Spare, Capacity::NewSpare].contains(&signatory.capacity) {
@@ -37,8 +38,7 @@ fn check_set(act: &Act<'_>) -> Result<(), Refusal> {
     let found = capacities(act);
     let serves = |needed: &Capacity| found.iter().any(|capacity| capacity.serves_as(*needed));
     let is_asked = |signing: Signing, capacity: Capacity| signing.iter().any(|needed| capacity.serves_as(*needed));
-    let later = record_type.about().later.filter(|(since, _)| *since <= act.context().edition);
-    let sets: Vec<Signing> = record_type.signing().iter().copied().chain(later.map(|(_, signing)| signing)).collect();
+    let sets: Vec<Signing> = record_type.signing_in(act.context().edition).collect();
     let complete: Vec<Signing> = sets.iter().copied().filter(|signing| signing.iter().all(serves)).collect();
     if complete.iter().any(|signing| signing.len() == found.len()) {
         return Ok(());
@@ -112,7 +112,7 @@ fn check_participant(act: &mut Act<'_>, pid: &Pid, signatory: &Signatory) -> Res
     participant.keys.check(&signatory.who, &signatory.key, act.time())?;
     leave::check_signer(act, pid)?;
     let path = match signatory.capacity {
-        Capacity::Participant => return Ok(()),
+        Capacity::Participant | Capacity::OtherKey => return Ok(()),
         Capacity::Chair => "role/chair".to_owned(),
         Capacity::ActingChair => "role/acting-chair".to_owned(),
         Capacity::ViceChair => "role/vice-chair".to_owned(),
@@ -176,6 +176,7 @@ fn check_organization(act: &mut Act<'_>, signatory: &Signatory) -> Result<(), St
         | Capacity::Validator
         | Capacity::Spare
         | Capacity::NewSpare
+        | Capacity::OtherKey
         | Capacity::NewKey => false,
     };
     if is_held { Ok(()) } else { Err(not_held(act, signatory)) }

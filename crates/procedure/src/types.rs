@@ -30,6 +30,7 @@ const DEFINED: &[&[Definition]] = &[
     people::leave::TYPES,
     people::erasure::TYPES,
     people::key::TYPES,
+    people::device::TYPES,
     people::vouching::TYPES,
     people::role::TYPES,
     group::working_group::TYPES,

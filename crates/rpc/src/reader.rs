@@ -17,7 +17,7 @@ use crate::{
     view::View,
 };
 
-pub use crate::methods::{events::cursor, method::Context, node::validator::epoch};
+pub use crate::methods::{events::cursor, ledger::preview::judge as preview, method::Context, node::validator::epoch};
 
 static METHODS: LazyLock<Vec<Method>> = LazyLock::new(methods::all);
 

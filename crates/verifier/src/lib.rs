@@ -32,6 +32,7 @@ pub const SCRIPT: &str = concat!(
     include_str!("shell/ed25519.sh"),
     include_str!("shell/log.sh"),
     include_str!("shell/record.sh"),
+    include_str!("shell/passkey.sh"),
     include_str!("shell/epochs.sh"),
     include_str!("shell/receipt-checks.sh"),
 );
@@ -44,6 +45,7 @@ pub const DOSSIER_SCRIPT: &str = concat!(
     include_str!("shell/ed25519.sh"),
     include_str!("shell/log.sh"),
     include_str!("shell/record.sh"),
+    include_str!("shell/passkey.sh"),
     include_str!("shell/epochs.sh"),
     include_str!("shell/dossier-checks.sh"),
 );

@@ -32,7 +32,7 @@ const LICENCES: [(&str, &str); 2] = [
 ];
 
 /// Every module, after those that it imports.
-const MODULES: [(&str, &str); 29] = [
+const MODULES: [(&str, &str); 31] = [
     ("vendor/noble-hashes/utils.js", include_str!("browser/vendor/noble-hashes/utils.js")),
     ("vendor/noble-hashes/_u64.js", include_str!("browser/vendor/noble-hashes/_u64.js")),
     ("vendor/noble-hashes/_md.js", include_str!("browser/vendor/noble-hashes/_md.js")),
@@ -51,6 +51,8 @@ const MODULES: [(&str, &str); 29] = [
     ("checkpoint.js", include_str!("browser/checkpoint.js")),
     ("record.js", include_str!("browser/record.js")),
     ("archive.js", include_str!("browser/archive.js")),
+    ("p256.js", include_str!("browser/p256.js")),
+    ("passkey.js", include_str!("browser/passkey.js")),
     ("signature.js", include_str!("browser/signature.js")),
     ("verdict.js", include_str!("browser/verdict.js")),
     ("entry.js", include_str!("browser/entry.js")),

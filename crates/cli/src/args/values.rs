@@ -1,6 +1,6 @@
 //! Values as they are typed, read as what they mean or refused with the form that they should have.
 
-use plenary_node::saved;
+use plenary_input::saved;
 use plenary_procedure::{
     record::{Capacity, RecordType},
     values::Spelled,

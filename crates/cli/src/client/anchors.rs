@@ -9,7 +9,7 @@ use std::{
 };
 
 use plenary_core::{Digest, Genesis, Name};
-use plenary_node::saved;
+use plenary_input::saved;
 
 use crate::{args::values::parse, client::machine::Machine, files::read_text, problem::Problem};
 

@@ -14,12 +14,10 @@ use std::{
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{MemberKey, record::NAMESPACE, signature};
-use plenary_node::{
-    home::{
-        keyfile::{self, KeyFileError},
-        openssh::{self, Hold},
-    },
-    saved,
+use plenary_input::saved;
+use plenary_node::home::{
+    keyfile::{self, KeyFileError},
+    openssh::{self, Hold},
 };
 use tempfile::NamedTempFile;
 use zeroize::Zeroizing;

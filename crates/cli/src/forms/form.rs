@@ -19,6 +19,7 @@
 use std::path::Path;
 
 use plenary_core::{Date, Digest, Moment, Object};
+use plenary_input::timezone;
 use plenary_procedure::{
     record::RecordType,
     state::Start,
@@ -35,7 +36,6 @@ use crate::{
     files::{named, read_text},
     forms::{notice, spelling},
     problem::Problem,
-    timezone,
 };
 
 /// The largest form, in bytes.

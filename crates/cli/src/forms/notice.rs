@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use plenary_core::{Date, Moment};
+use plenary_input::timezone;
 use plenary_procedure::{
     meeting::{Departure, MeetingAnnounce},
     rules::{self, rule::Rule},
@@ -17,7 +18,6 @@ use crate::{
     files::{named, read_text},
     problem::Problem,
     text::table,
-    timezone,
 };
 
 /// The largest notice, in bytes.

@@ -1,6 +1,7 @@
 //! Records that are written by their forms, whatever their type.
 
-use plenary_core::{Name, Object};
+use plenary_core::{Name, Object, PartialRecord};
+use plenary_input::timezone;
 use plenary_procedure::{
     form::example,
     record::{Reach, RecordType},
@@ -15,9 +16,8 @@ use crate::{
     forms::{commands, form},
     problem::Problem,
     screen::{Screen, record},
-    submission::{self, FollowUp, document, draft::Draft, partial_record::PartialRecord, signers},
+    submission::{self, FollowUp, document, draft::Draft, signers},
     text::{plain, quoted},
-    timezone,
 };
 
 /// Writes a record of a type, or prints its form.

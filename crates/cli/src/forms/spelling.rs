@@ -1,10 +1,9 @@
 //! Values of a form that mean one thing and are spelled otherwise than records do: `6 July 2027`, `ch`, `"28"`.
 
 use plenary_core::{Date, Object};
+use plenary_input::timezone;
 use plenary_procedure::record::RecordType;
 use serde_json::Value;
-
-use crate::timezone;
 
 /// A body that its type takes, if its dates and one further value need another spelling for that.
 pub fn mended(record_type: RecordType, mut body: Object) -> Object {

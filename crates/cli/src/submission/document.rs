@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use plenary_input::media_type;
 use plenary_procedure::values::{Document, Text, Title};
 use plenary_verifier::receipt::FileIdentity;
 
@@ -12,21 +13,6 @@ use crate::{
 
 /// The largest document that is hashed, in bytes.
 pub const BYTES_MAX: usize = 1 << 30;
-
-/// File name endings and their media types; anything else is bytes.
-const TYPES: [(&str, &str); 11] = [
-    ("csv", "text/csv"),
-    ("doc", "application/msword"),
-    ("docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"),
-    ("html", "text/html"),
-    ("json", "application/json"),
-    ("md", "text/markdown"),
-    ("pdf", "application/pdf"),
-    ("pptx", "application/vnd.openxmlformats-officedocument.presentationml.presentation"),
-    ("txt", "text/plain"),
-    ("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
-    ("zip", "application/zip"),
-];
 
 /// Hashes a file that a record is to name, and that is sent once the record is final.
 ///
@@ -59,7 +45,7 @@ pub fn hash(file: &Path, screen: &mut Screen<'_>) -> Result<Document, Problem> {
 fn describe(file: &Path, bytes: &[u8], screen: &mut Screen<'_>) -> Result<Document, Problem> {
     let identity = FileIdentity::of(bytes);
     screen.say(&format!("hashed     {}: {identity}", plain(&file.display().to_string())));
-    let media_type: Title = parse("the media type", media_type(file))?;
+    let media_type: Title = parse("the media type", media_type::of(file))?;
     Ok(Document { digest: Text(identity.digest), bytes: identity.bytes, media_type: Text(media_type), name: None })
 }
 
@@ -75,17 +61,6 @@ pub fn read_optional(
     screen: &mut Screen<'_>,
 ) -> Result<Option<Document>, Problem> {
     file.map(|file| read(file, session, screen)).transpose()
-}
-
-fn media_type(file: &Path) -> &'static str {
-    let ending = file.extension().and_then(|ending| ending.to_str()).unwrap_or_default().to_ascii_lowercase();
-    TYPES.iter().find(|(known, _)| *known == ending).map_or("application/octet-stream", |(_, media_type)| media_type)
-}
-
-/// What a file name of this media type ends with, its dot included; nothing if the type is not a usual one.
-pub fn ending(media_type: &str) -> String {
-    let known = TYPES.iter().find(|(_, known)| *known == media_type);
-    known.map(|(ending, _)| format!(".{ending}")).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use std::{
 };
 
 use plenary_core::{Digest, Object};
+use plenary_input::media_type;
 use plenary_procedure::values::{Document, document::named};
 
 use crate::{
@@ -24,7 +25,7 @@ fn folder(record: &Path) -> PathBuf {
 }
 
 fn place(record: &Path, file: &Document) -> PathBuf {
-    folder(record).join(file.digest.0.to_hex() + &document::ending(&file.media_type.to_string()))
+    folder(record).join(file.digest.0.to_hex() + &media_type::ending(&file.media_type.to_string()))
 }
 
 /// Puts the files of this command beside the record that names them.

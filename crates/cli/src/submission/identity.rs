@@ -83,6 +83,7 @@ pub fn find(session: &Session<'_>, capacity: Capacity, key: &MemberKey) -> Resul
         | Capacity::Participant
         | Capacity::Delegate
         | Capacity::PrivacyOfficer
+        | Capacity::OtherKey
         | Capacity::NewKey => participant(session, key),
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use plenary_core::{MemberKey, Moment, Record};
-use plenary_hygiene::check::check_words;
+use plenary_core::{MemberKey, Moment, PartialRecord, Record};
+use plenary_input::{personal_data, timezone};
 use plenary_procedure::{
     record::RecordType,
     values::{Change, Offset, Spelled as _, Text, Title, Zone},
@@ -12,14 +12,11 @@ use plenary_rpc::{
     answer::{Preview, RefusalLine},
     client::ClientError,
 };
-use serde_json::Value;
 
 use crate::{
     client::session::Session,
     problem::Problem,
     screen::{Screen, findings},
-    submission::partial_record::PartialRecord,
-    timezone,
 };
 
 /// The reasons for which a signature is lost labour.
@@ -48,9 +45,8 @@ impl Review {
         let line = str::from_utf8(partial.line()).ok().filter(|_| is_its);
         let preview =
             line.and_then(|line| session.remote.ask(async |client| client.preview(line, next.zip(key)).await).ok());
-        let mut texts = Vec::new();
-        record.body.iter().for_each(|(field, value)| gather(field, value, &mut texts));
-        let (mut doubts, mut notes) = (personal_data(record, &texts), Vec::new());
+        let texts = personal_data::texts(record);
+        let (mut doubts, mut notes) = (personal_data::doubts(record), Vec::new());
         if let Some(preview) = &preview {
             // New keys are confirmed by saying the same again.
             let same = preview.same.as_ref().filter(|_| record.record_type != RecordType::KEY_REPLACE.as_str());
@@ -96,34 +92,6 @@ pub fn unsaid(statement: &str, flags: &str, session: &Session<'_>, screen: &mut 
         return Ok(());
     }
     screen.ask_back(&doubt)
-}
-
-/// Every text in a value, with the name of its field.
-fn gather<'a>(field: &'a str, value: &'a Value, texts: &mut Vec<(&'a str, &'a str)>) {
-    match value {
-        Value::String(text) => texts.push((field, text)),
-        Value::Array(items) => items.iter().for_each(|item| gather(field, item, texts)),
-        Value::Object(_) if field == "zone" => {}
-        Value::Object(fields) => fields.iter().for_each(|(field, value)| gather(field, value, texts)),
-        Value::Null | Value::Bool(_) | Value::Number(_) => {}
-    }
-}
-
-/// A file can be redacted; the words of a record cannot.
-fn personal_data(record: &Record, texts: &[(&str, &str)]) -> Vec<String> {
-    // Keys and policies are nobody's words, and the number of a patent looks like that of a passport.
-    let is_words =
-        |field| !["key", "spare", "number"].contains(field) && !record.record_type.starts_with("validators.");
-    let found = texts.iter().filter(|(field, _)| is_words(field)).flat_map(|(field, text)| check_words(field, text));
-    found
-        .map(|it| {
-            format!(
-                "the field {} seems to hold personal data ({}), and can never be erased",
-                it.place,
-                it.kind.as_str()
-            )
-        })
-        .collect()
 }
 
 fn zone_of(preview: &Preview) -> Option<Zone> {

@@ -5,7 +5,7 @@ use plenary_procedure::{
     people::role::RoleName,
     record::{Capacity, RecordType, Signing},
     state::ChairSigning,
-    values::Pid,
+    values::{Edition, Pid},
 };
 use plenary_rpc::{answer::Role, json::Time};
 use serde_json::Value;
@@ -82,7 +82,9 @@ pub fn signers(
 
 /// The sets that begin with the role that was named, and hold the others that were.
 fn sets(request: &SigningRequest<'_>, session: &Session<'_>) -> Result<Vec<Signing>, Problem> {
-    let all = request.record_type.signing();
+    // A set that a later edition has brought is for who names its signers.
+    let edition = if request.others.is_empty() { Edition::One } else { Edition::NEWEST };
+    let all: &[Signing] = &request.record_type.signing_in(edition).collect::<Vec<_>>();
     let begins = |set: &Signing| match (session.settings.role, set.first()) {
         (Some(role), Some(first)) => role.serves_as(*first),
         (None, Some(_)) => true,
@@ -261,10 +263,11 @@ fn candidates(request: &SigningRequest<'_>, needed: Capacity, session: &Session<
 }
 
 /// The fields of bodies that name the signer in a role.
-const NAMING: [(Capacity, &str); 7] = [
+const NAMING: [(Capacity, &str); 8] = [
     (Capacity::NewParent, "to"),
     (Capacity::NewKey, "pid"),
     (Capacity::NewKey, "who"),
+    (Capacity::OtherKey, "who"),
     (Capacity::Spare, "who"),
     (Capacity::NewSpare, "who"),
     (Capacity::Participant, "participant"),

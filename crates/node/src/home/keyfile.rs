@@ -8,6 +8,7 @@ use std::{
 };
 
 use ed25519_dalek::SigningKey;
+use plenary_input::saved;
 use ssh_key::{
     LineEnding, PrivateKey,
     private::{Ed25519Keypair, Ed25519PrivateKey, KeypairData},
@@ -17,13 +18,10 @@ use tempfile::NamedTempFile;
 use thiserror::Error;
 use zeroize::Zeroizing;
 
-use crate::{
-    home::{
-        hand_over,
-        openssh::{self, Hold},
-        parent, quoted, sync_parent,
-    },
-    saved,
+use crate::home::{
+    hand_over,
+    openssh::{self, Hold},
+    parent, quoted, sync_parent,
 };
 
 /// Why a key file cannot be used.

@@ -8,7 +8,7 @@ use plenary_consensus::Participation;
 use plenary_core::{Clock, Moment, RecordFile};
 use plenary_procedure::{
     execute,
-    record::{RecordType, Refusal, ValidatorRefusal},
+    record::{RecordRefusal, RecordType, Refusal, ValidatorRefusal},
     values::Edition,
 };
 use plenary_rpc::view::Check;
@@ -29,6 +29,11 @@ impl Shared {
 
     /// Why `record` cannot wait for a block yet, although the rules may take it.
     pub(crate) fn holds_back(&self, record: &RecordFile) -> Option<Refusal> {
+        // Older programs cannot read a passkey's signature, and would cut off the node that passes it on.
+        let has_passkey = record.signatures().iter().any(|signature| signature.key().passkey().is_some());
+        if has_passkey && execute::activations(&self.store.view().ok()?).ok()?.is_none() {
+            return Some(RecordRefusal::PasskeyTooEarly.into());
+        }
         if record.record().record_type != RecordType::RULES_ACTIVATE.as_str() {
             return None;
         }

@@ -25,12 +25,15 @@ record_types! {
     /// Puts a new key in force.
     KEY_ROTATE "key.rotate" Either [[Participant NewKey] [Organization NewKey] [Secretariat NewKey] [Parent NewKey]] KeyRotate => rotate { until: Until::Ever };
     /// Ends a key.
-    KEY_REVOKE "key.revoke" Either [[Participant] [Organization] [Secretariat] [Parent]] KeyRevoke => revoke { until: Until::Ever };
+    KEY_REVOKE "key.revoke" Either [[Participant] [Organization] [Secretariat] [Parent]] KeyRevoke => revoke { until: Until::Ever, later: Some((Edition::Two, &[Capacity::Participant, Capacity::OtherKey])) };
     /// Puts a new key in force for who lost the old one.
     KEY_RECOVER "key.recover" Group [[Secretariat Organization] [Secretariat NewKey] [Secretariat Parent]] KeyRecover => recover { until: Until::Ever };
     /// Puts the key of a node in force, which signs for its organisation what the node attests.
     KEY_ENTRUST "key.entrust" Ledger [[Organization NewKey] [Secretariat NewKey] [Parent NewKey]] KeyEntrust => entrust;
 }
+
+/// How long a key has been in force before it helps to end another, in milliseconds: 14 days.
+const SETTLED_MS: u64 = 14 * 24 * 60 * 60 * 1_000;
 
 /// Body of `key.rotate`: puts a new key in force, which signs as well.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -109,13 +112,13 @@ pub enum KeyReason {
 }
 
 /// A participant or an organisation, as the holder of keys.
-enum Holder {
+pub(crate) enum Holder {
     Participant(Pid, Participant),
     Organization(Name, Organization),
 }
 
 impl Holder {
-    fn load(act: &mut Act<'_>, who: &Name) -> Result<Self, Stop> {
+    pub(crate) fn load(act: &mut Act<'_>, who: &Name) -> Result<Self, Stop> {
         match Pid::parse(who.as_str()) {
             Some(pid) => {
                 let subject = act.participant_subject(&pid)?;
@@ -128,7 +131,7 @@ impl Holder {
         }
     }
 
-    fn keys(&mut self) -> &mut Keys {
+    pub(crate) fn keys(&mut self) -> &mut Keys {
         match self {
             Self::Participant(_, participant) => &mut participant.keys,
             Self::Organization(_, organization) => &mut organization.keys,
@@ -148,7 +151,7 @@ impl Holder {
         self.keys().end(Some(key), at, Ending::Revoked) || ended
     }
 
-    fn store(self, act: &mut Act<'_>) -> Result<(), Stop> {
+    pub(crate) fn store(self, act: &mut Act<'_>) -> Result<(), Stop> {
         match self {
             Self::Participant(pid, participant) => {
                 let subject = act.participant_subject(&pid)?;
@@ -192,6 +195,29 @@ fn check_alone(act: &mut Act<'_>, who: &Name, holder: &Holder) -> Result<(), Sto
     Err(RecordRefusal::OneKey(who.clone()).into())
 }
 
+/// Whether a key that an organisation has added is ended by itself, or by the key that it was added to.
+fn ends_further_key(act: &Act<'_>, holder: &Holder, key: &str) -> bool {
+    let Holder::Organization(who, Organization { keys, .. }) = holder else { return false };
+    let Some(first) = keys.in_force(act.time()).next() else { return false };
+    let is_further = keys.in_force(act.time()).any(|period| period.key == key && first.from < period.from);
+    is_further && act.signatories().iter().all(|it| it.who == *who && (it.key == key || it.key == first.key))
+}
+
+/// Rule L22: whoever has stolen one key of a person, and added a second, does not lock that person out.
+fn check_two_keys(act: &Act<'_>, holder: &Holder, key: &str) -> Result<(), RecordRefusal> {
+    let (Holder::Participant(_, Participant { keys, .. }), Some(own)) = (holder, act.signed_as(Capacity::Participant))
+    else {
+        return Ok(());
+    };
+    let now = act.time();
+    if !act.since(Edition::Two) || own.key == key || !keys.is_in_force(key, now) {
+        return Ok(());
+    }
+    let signing = keys.in_force(now).filter(|period| act.signatories().iter().any(|it| it.key == period.key));
+    let settled = signing.filter(|period| period.from.0.plus_ms(SETTLED_MS) <= now);
+    if settled.count() < 2 { Err(RecordRefusal::TwoKeys) } else { Ok(()) }
+}
+
 pub(crate) fn runs_a_validator(act: &mut Act<'_>, who: &Name) -> Result<bool, Stop> {
     let (_, validators) = Validators::load(act)?;
     Ok(validators.present.seats_run_by(who) > 0)
@@ -211,8 +237,10 @@ pub(crate) fn rotate(act: &mut Act<'_>) -> Result<(), Stop> {
         Holder::Organization(_, organization) => organization.node_of(&body.key.to_string()).is_some(),
     };
     let now = act.time();
+    // A key replaces itself, and none of the others that its holder has.
+    let own = act.signed_as(Capacity::Participant).filter(|_| act.since(Edition::Two));
     let keys = holder.keys();
-    keys.end(None, now, Ending::Replaced);
+    keys.end(own.map(|signatory| signatory.key.as_str()), now, Ending::Replaced);
     if is_node_s || !keys.add(&body.key.0, now) {
         return Err(RecordRefusal::Field { field: "key", problem: "was this holder's before" }.into());
     }
@@ -226,9 +254,10 @@ pub(crate) fn revoke(act: &mut Act<'_>) -> Result<(), Stop> {
     check_signer(act, &body.who.0, &holder)?;
     // The key of a node attests, and nothing else.
     let is_node_s = matches!(&holder, Holder::Organization(_, it) if it.node_of(&body.key.to_string()).is_some());
-    if !is_node_s {
+    if !is_node_s && !ends_further_key(act, &holder, &body.key.to_string()) {
         check_alone(act, &body.who.0, &holder)?;
     }
+    check_two_keys(act, &holder, &body.key.to_string())?;
     let now = act.time();
     if !holder.end(&body.key.to_string(), now) {
         return Err(RecordRefusal::Field { field: "key", problem: "is not in force" }.into());

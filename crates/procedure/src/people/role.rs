@@ -487,6 +487,7 @@ pub(crate) fn end(act: &mut Act<'_>) -> Result<(), Stop> {
         | Capacity::Editor
         | Capacity::Delegate
         | Capacity::PrivacyOfficer
+        | Capacity::OtherKey
         | Capacity::NewKey
         | Capacity::Spare
         | Capacity::NewSpare

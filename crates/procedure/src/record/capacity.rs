@@ -34,6 +34,8 @@ worded! {
         PrivacyOfficer = "privacy-officer",
         /// The holder of the key that the record puts in force: proof of possession.
         NewKey = "new-key",
+        /// The same participant once more, with another key of theirs.
+        OtherKey = "other-key",
         /// An organisation's spare key, which lies in a safe and signs for new keys alone.
         Spare = "spare",
         /// The holder of the spare key that the record names: proof of possession.
@@ -62,6 +64,7 @@ impl Capacity {
             Self::Organization => "needs_organization",
             Self::PrivacyOfficer => "needs_privacy_officer",
             Self::NewKey => "needs_new_key",
+            Self::OtherKey => "needs_other_key",
             Self::Spare => "needs_spare",
             Self::NewSpare => "needs_new_spare",
             Self::Operator => "needs_operator",
@@ -77,7 +80,7 @@ impl Capacity {
     /// The edition of the rules that brought it.
     pub const fn since(self) -> Edition {
         match self {
-            Self::Spare | Self::NewSpare => Edition::Two,
+            Self::OtherKey | Self::Spare | Self::NewSpare => Edition::Two,
             Self::Parent
             | Self::NewParent
             | Self::Secretariat

@@ -125,6 +125,12 @@ impl RecordType {
     pub const fn signing(self) -> &'static [Signing] {
         self.0.signing
     }
+
+    /// The same in an edition of the rules, which may have brought another.
+    pub fn signing_in(self, edition: Edition) -> impl Iterator<Item = Signing> {
+        let later = self.0.later.filter(|(since, _)| *since <= edition).map(|(_, signing)| signing);
+        self.0.signing.iter().copied().chain(later)
+    }
 }
 
 impl Ord for RecordType {

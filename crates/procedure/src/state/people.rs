@@ -193,6 +193,11 @@ impl Keys {
         self.0.iter().rfind(is_it).is_some_and(|period| period.end.is_none_or(|(end, _)| time < end.0))
     }
 
+    /// The keys that are in force at `time`, oldest first.
+    pub fn in_force(&self, time: Moment) -> impl Iterator<Item = &KeyPeriod> {
+        self.0.iter().filter(move |period| period.from.0 <= time && period.end.is_none_or(|(end, _)| time < end.0))
+    }
+
     /// Takes back that keys ended at `at` in this way, and those that came into force then.
     pub(crate) fn undo(&mut self, at: Moment, ending: Ending) {
         self.0.retain(|period| ending != Ending::Replaced || period.from.0 != at);

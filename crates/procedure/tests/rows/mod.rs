@@ -18,6 +18,7 @@ use plenary_procedure::{
     record::{Reach, RecordType},
     values::{Deadline, Document, Edition, Text, Title, Words, Zone, document::manifest},
 };
+use plenary_tests::passkey::Authenticator;
 use serde_json::Value;
 
 use crate::samples;
@@ -126,7 +127,10 @@ fn file(
         record_type: type_word.to_owned(),
     };
     let line = record.to_line().unwrap();
-    let signatures: Vec<String> = keys.iter().map(|key| sign(key, &line)).collect();
+    let signatures: Vec<String> = keys
+        .iter()
+        .map(|key| if key.contains('@') { Authenticator::of(key).sign(&line) } else { sign(key, &line) })
+        .collect();
     RecordFile::assemble(&line, &signatures).unwrap()
 }
 
@@ -149,6 +153,7 @@ fn meaning(last: &BTreeMap<String, Digest>, path: &str, text: &str) -> Value {
         Some(("doc", name)) => serde_json::to_value(document(name)).unwrap(),
         Some(("docs", names)) => entries(names).map(|name| serde_json::to_value(document(&name)).unwrap()).collect(),
         Some(("manifest", names)) => manifest(&names.split('+').map(document).collect::<Vec<_>>()).to_string().into(),
+        Some(("key", name)) if name.contains('@') => Authenticator::of(name).key().into(),
         Some(("key", name)) => MemberKey::of(&secret(name)).to_string().into(),
         Some(("who", name)) => who(name).into(),
         Some(("count", number)) => number.parse::<u64>().unwrap().into(),

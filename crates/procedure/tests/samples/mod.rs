@@ -140,6 +140,7 @@ pub(crate) fn body(record_type: &str) -> Value {
             "who": "swisscom", "key": MemberKey::of(&secret("swisscom2")).to_string(),
             "spare": MemberKey::of(&secret("swisscom/safe")).to_string(), "reason": "lost",
         }),
+        "key.add" => json!({"who": who("anna"), "key": MemberKey::of(&secret("anna2")).to_string()}),
         "key.withdraw" => json!({"who": "swisscom"}),
         "key.entrust" => json!({
             "who": "tsb", "node": "geneva-1", "key": MemberKey::of(&secret("geneva-1")).to_string(),

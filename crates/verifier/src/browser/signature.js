@@ -3,10 +3,11 @@
 import { base64, hex, join, same, text, unbase64, utf8 } from './bytes.js';
 import { isSoundKey, verifies } from './ed25519.js';
 import { sha256 } from './hash.js';
+import { readPasskey } from './passkey.js';
 import { sha512 } from './vendor/noble-hashes/sha2.js';
 
 const NAMESPACE = 'plenary-record';
-const ARMOUR_BYTES_MAX = 1024;
+const ARMOUR_BYTES_MAX = 2048;
 const [BEGIN, END] = ['-----BEGIN SSH SIGNATURE-----\n', '-----END SSH SIGNATURE-----\n'];
 const [PLAIN, HARDWARE] = ['ssh-ed25519', 'sk-ssh-ed25519@openssh.com'];
 
@@ -74,6 +75,9 @@ function readBlob(blob) {
   const inner = reader.string();
   if (!reader.isAtEnd() || !is(magic, 'SSHSIG') || hex(version) !== '00000001') return null;
   if (!is(namespace, NAMESPACE) || !is(reserved, '') || !is(hash, 'sha512')) return null;
+  const fingerprint = `SHA256:${base64(sha256(keyBlob)).replace(/=*$/, '')}`;
+  const passkey = readPasskey((bytes) => new Reader(bytes), keyBlob, inner);
+  if (passkey) return { fingerprint, passkey };
   const named = readKey(keyBlob);
   const parts = new Reader(inner);
   const [kind, signature] = [parts.string(), parts.string()];
@@ -81,7 +85,6 @@ function readBlob(blob) {
   // A hardware key's flags and counter; the lowest flag says that it was touched.
   const trailer = named.kind === HARDWARE ? parts.take(5) : new Uint8Array(0);
   if (!parts.isAtEnd() || (named.kind === HARDWARE && (trailer[0] & 1) === 0)) return null;
-  const fingerprint = `SHA256:${base64(sha256(keyBlob)).replace(/=*$/, '')}`;
   return { ...named, fingerprint, signature, trailer };
 }
 
@@ -117,7 +120,7 @@ export async function signedBy(line, armour, signers, subtle) {
   const signed = join(utf8('SSHSIG'), ...[utf8(NAMESPACE), utf8(''), utf8('sha512'), sha512(line)].map(string));
   for (const [at, it] of signatures.entries()) {
     const message = it?.kind === HARDWARE ? join(sha256(it.application), it.trailer, sha256(signed)) : signed;
-    if (it === null || !(await verifies(subtle, it.key, it.signature, message))) {
+    if (it === null || !(await (it.passkey?.(subtle, signed) ?? verifies(subtle, it.key, it.signature, message)))) {
       return { fault: `signature ${at + 1} over the record does not hold` };
     }
   }

@@ -126,7 +126,7 @@ is_member_key() {
 
 # signature_holds BASE64: one signature over the record's line, armoured in $work/one; it leaves the key's fingerprint.
 signature_holds() {
-  local digits point signature application said
+  local digits point='' signature application said
   unbase64 "$1" || return 1
   if [[ $digits =~ $ED_BLOB ]]; then
     point=${BASH_REMATCH[1]} signature=${BASH_REMATCH[2]}
@@ -135,9 +135,10 @@ signature_holds() {
     point=${BASH_REMATCH[2]} application=${BASH_REMATCH[4]} signature=${BASH_REMATCH[5]}
     ((16#${BASH_REMATCH[1]} == 70 + ${#application} / 2)) && is_application "${BASH_REMATCH[3]}" "$application" || return 1
   else
-    return 1
+    is_passkey_signature "$digits" || return 1
+    knows_passkeys || cannot_tell 'the ssh-keygen here verifies no signatures of passkeys: that of Debian 12 does'
   fi
-  is_strict "$point" "$signature" || return 1
+  [[ -z $point ]] || is_strict "$point" "$signature" || return 1
   # Whether the ledger takes this key for the signer's is asked elsewhere; here it says itself which one it is.
   said=$(ssh-keygen -Y check-novalidate -n plenary-record -s "$work/one" <"$work/line" 2>/dev/null) || return 1
   fingerprint=${said##* }
@@ -176,7 +177,7 @@ check_signatures() {
       n_signatures=$((n_signatures + 1))
       ((n_signatures <= n_signers)) || unsigned 'there are more signatures than signers'
       printf '%s\n' "$one$line" >"$work/one"
-      ((${#one} + ${#line} + 1 <= 1024)) && signature_holds "$body" ||
+      ((${#one} + ${#line} + 1 <= 2048)) && signature_holds "$body" ||
         unsigned "signature $n_signatures over the record does not hold"
       signed_by+=", ${signers[n_signatures - 1]} with $fingerprint"
       one=

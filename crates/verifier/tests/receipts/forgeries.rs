@@ -37,6 +37,7 @@ pub(crate) fn all() -> Vec<Vector> {
         entries(),
         armours(),
         weak(),
+        crate::passkeys::all(),
         proofs,
         heads,
         cosignatures,

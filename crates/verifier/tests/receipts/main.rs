@@ -11,6 +11,7 @@ mod epochs;
 mod forgeries;
 mod ledger;
 mod mutations;
+mod passkeys;
 mod proofs;
 mod vector;
 mod witnesses;

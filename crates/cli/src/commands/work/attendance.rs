@@ -5,25 +5,27 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-use plenary_core::{Digest, Salt};
+use plenary_core::Digest;
+use plenary_input::attendance::{
+    List,
+    rows::{self, Row},
+};
 use plenary_procedure::{
     meeting::{
-        attendance::{AttendanceSeal, Counted, ParticipantListReport},
-        attendee::{self, Attendee, LISTED_BYTES_MAX, Listed},
+        attendance::{AttendanceSeal, ParticipantListReport},
+        attendee::{Attendee, LISTED_BYTES_MAX, Listed},
     },
     record::RecordType,
     state::Counts,
-    values::Text,
 };
 use plenary_rpc::answer::Record;
 use serde_json::json;
 use toml::Table;
 
-use self::rows::Row;
 use crate::{
     args::values::parse,
     client::{lookup, session::Session},
-    commands::work::vault::{self, fresh_pid, random},
+    commands::work::vault,
     exit::Exit,
     files::{self, write_own},
     forms::commands,
@@ -32,67 +34,11 @@ use crate::{
     text::{plain, quoted},
 };
 
-pub mod rows;
-
 /// The name of the list among the files that are written.
 const LIST: &str = "participants.csv";
 
 /// The longest list that is read, in bytes.
 const BYTES_MAX: usize = 8 << 20;
-
-/// The list, in which each row has its pid and its salt.
-pub struct List {
-    rows: Vec<Row>,
-    attendees: Vec<Attendee>,
-}
-
-impl List {
-    /// Draws the pids and salts that rows do not have.
-    pub fn of(mut rows: Vec<Row>) -> Result<Self, Problem> {
-        let (mut attendees, mut pids) = (Vec::new(), BTreeSet::new());
-        for row in &mut rows {
-            let pid = row.pid.take().map_or_else(fresh_pid, |pid| Ok(pid.0))?;
-            let salt = match &row.salt {
-                Some(salt) => Salt::from_hex(salt).ok_or_else(|| {
-                    let remedy = "leave it empty, and a new one is drawn";
-                    Problem::usage(format!("the salt of {pid} is not 64 hexadecimal digits"), remedy)
-                })?,
-                None => Salt::from_bytes(random()?),
-            };
-            if !pids.insert(pid.clone()) {
-                return Err(Problem::usage(format!("{pid} is in the list twice"), "leave one row for each person"));
-            }
-            (row.pid, row.salt) = (Some(Text(pid.clone())), Some(salt.to_hex()));
-            attendees.push(Attendee { pid, mode: row.mode, salt });
-        }
-        Ok(Self { rows, attendees })
-    }
-
-    /// The table as CSV, from which the same root follows again.
-    pub fn to_csv(&self) -> Result<String, Problem> {
-        let defect = "a list of participants cannot be written";
-        let mut writer = csv::Writer::from_writer(Vec::new());
-        self.rows.iter().try_for_each(|row| writer.serialize(row)).map_err(|_| Problem::Defect(defect))?;
-        let table = writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok());
-        table.ok_or(Problem::Defect(defect))
-    }
-
-    /// The counts, none of which is smaller than `fewest`.
-    pub fn counts(&self, fewest: u32) -> Counts {
-        let counted = |Row { mode, category, country, organization, .. }: &Row| Counted {
-            mode: *mode,
-            category: *category,
-            country: *country,
-            organization: organization.clone(),
-        };
-        Counts::of(&self.rows.iter().map(counted).collect::<Vec<_>>(), fewest)
-    }
-
-    /// The root, and what proves each entry.
-    pub fn prove(&self) -> Result<(Digest, Vec<Listed>), Problem> {
-        attendee::prove(&self.attendees).map_err(|_| Problem::Defect("a list of participants has no root"))
-    }
-}
 
 /// Counts a list, and writes the form, the list with its salts, and what proves each entry.
 pub fn count(

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use plenary_core::{Moment, Signer};
+use plenary_input::timezone;
 use plenary_procedure::{
     deliverable::{
         call::{CallClose, CallOpen, IprCall},
@@ -29,7 +30,6 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::{self, Author, FollowUp, document, draft::Draft, identity, review},
-    timezone,
 };
 
 /// A deliverable as it stands.

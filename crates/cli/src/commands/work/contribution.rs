@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use plenary_input::timezone;
 use plenary_procedure::{
     contribution::{
         ContributionSubmit, Copyright, Layout, Purpose, revision::ContributionRevise, treatment::ContributionWithdraw,
@@ -30,7 +31,6 @@ use crate::{
     screen::Screen,
     submission::{Author, FollowUp, document, review},
     text::{Fact, facts, plain, quoted},
-    timezone,
 };
 
 /// Carries out a verb.

@@ -6,6 +6,7 @@ use std::{
 };
 
 use plenary_core::{Digest, Object};
+use plenary_input::media_type::ending;
 use plenary_procedure::{
     document::redaction::DocumentRedact,
     record::RecordType,
@@ -19,7 +20,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    submission::{document::ending, transfer},
+    submission::transfer,
     text::plain,
 };
 

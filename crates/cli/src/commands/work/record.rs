@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use plenary_core::{
-    Signer,
+    PartialRecord, Signer,
     record::{FILE_BYTES_MAX, NAMESPACE},
-    signature::ARMOUR_BYTES_MAX,
+    signature::passkey::ARMOUR_BYTES_MAX,
 };
 use serde_json::json;
 
@@ -16,7 +16,7 @@ use crate::{
     files, forms,
     problem::Problem,
     screen::{Screen, record},
-    submission::{self, FollowUp, partial_record::PartialRecord, receipt_folder::ReceiptFolder},
+    submission::{self, FollowUp, receipt_folder::ReceiptFolder},
     text::{plain, quoted},
 };
 
@@ -34,7 +34,7 @@ pub fn run(verb: &RecordVerb, session: &Session<'_>, screen: &mut Screen<'_>) ->
 }
 
 fn read(file: &Path) -> Result<PartialRecord, Problem> {
-    PartialRecord::parse(files::read_text(file, FILE_BYTES_MAX)?.as_bytes())
+    Ok(PartialRecord::parse(files::read_text(file, FILE_BYTES_MAX)?.as_bytes())?)
 }
 
 fn sign(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {

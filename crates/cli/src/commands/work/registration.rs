@@ -1,5 +1,6 @@
 //! `plenary register`: somebody takes part in a meeting.
 
+use plenary_input::timezone;
 use plenary_procedure::{
     meeting::registration::MeetingRegister,
     record::{Capacity, RecordType},
@@ -14,7 +15,6 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::{Author, FollowUp},
-    timezone,
 };
 
 /// Registers for a meeting.

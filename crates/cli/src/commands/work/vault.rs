@@ -129,7 +129,7 @@ fn draw(
     })?;
     let pid = match pid {
         Some(pid) => parse::<Pid>("--for-participant", pid)?,
-        None => fresh_pid()?,
+        None => plenary_input::random::pid()?,
     };
     let mut commitments = serde_json::Map::new();
     let mut shown = format!("pid = \"{pid}\"\n\n[commitments]\n");
@@ -155,13 +155,6 @@ pub fn random<const N: usize>() -> Result<[u8; N], Problem> {
     let mut bytes = [0; N];
     getrandom::fill(&mut bytes).map_err(|error| Problem::from(VaultError::Randomness(error)))?;
     Ok(bytes)
-}
-
-/// A pid that nobody has.
-pub fn fresh_pid() -> Result<Pid, Problem> {
-    let bytes: [u8; 16] = random()?;
-    let digits: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-    Pid::parse(&digits).ok_or(Problem::Defect("random digits are no pid"))
 }
 
 /// Writes a disclosure that only its owner can read; nothing is replaced.

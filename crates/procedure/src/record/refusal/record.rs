@@ -212,6 +212,22 @@ pub enum RecordRefusal {
     #[error("one key alone neither replaces nor ends a key of {0}")]
     OneKey(Name),
 
+    /// Edition 1 knows no passkeys.
+    #[error("this ledger takes no passkeys before edition 2 of the rules is in force")]
+    PasskeyTooEarly,
+
+    /// Every program of a computer can have such a key sign.
+    #[error("a passkey of localhost is for demonstrations alone")]
+    LocalPasskey,
+
+    /// A person's key ends no other one by itself.
+    #[error("another key is ended by two own keys, of which neither was added within 14 days")]
+    TwoKeys,
+
+    /// No key can be added.
+    #[error("no key can be added: {0}")]
+    NoFurtherKey(&'static str),
+
     /// New keys wait, and it is too early to confirm them.
     #[error("new keys of {who} wait; they can be confirmed from {earliest} on")]
     KeysWait {
@@ -298,6 +314,10 @@ impl RecordRefusal {
             Self::RoleNotHeld { .. } => Ground::new("role_not_held", &rules::L04, Category::Role),
             Self::NotYours { .. } => Ground::new("not_yours", &rules::L04, Category::Role),
             Self::OneKey(_) => Ground::new("one_key", &rules::L17, Category::Signature),
+            Self::PasskeyTooEarly => Ground::new("passkey_too_early", &rules::L21, Category::Signature),
+            Self::LocalPasskey => Ground::new("local_passkey", &rules::L21, Category::Signature),
+            Self::TwoKeys => Ground::new("two_keys", &rules::L22, Category::Signature),
+            Self::NoFurtherKey(_) => Ground::new("no_further_key", &rules::L22, Category::Conflict),
             Self::KeysWait { .. } => Ground::new("keys_wait", &rules::L17, Category::Conflict),
             Self::Unknown(_) => Ground::new("not_recorded", &rules::L06, Category::Rule),
             Self::NotInChain { .. } => Ground::new("not_in_chain", &rules::L06, Category::Rule),
@@ -347,6 +367,10 @@ impl RecordRefusal {
             Self::RoleNotHeld { .. } => "sign in a role that is in force, or have it recorded first",
             Self::NotYours { .. } => "let the person concerned sign, or the secretariat where it may",
             Self::OneKey(_) => "replace its keys with a second signature: plenary key replace",
+            Self::PasskeyTooEarly => "sign with an SSH key until the operators have put that edition in force",
+            Self::LocalPasskey => "make the passkey at a node's public address",
+            Self::TwoKeys => "let that key end itself, sign with two older keys, or ask the secretariat to end it",
+            Self::NoFurtherKey(_) => "go on with the keys that are in force, or with those that replace them",
             Self::KeysWait { .. } => "let the same people sign it once more then",
             Self::Unknown(_) => "record it first, or correct the reference",
             Self::NotInChain { .. } => "name the record by its id, and a subject that its outcome names",

@@ -66,9 +66,14 @@ fn foresee(view: &dyn View, arguments: &Arguments) -> Result<Preview, Fault> {
     let line = line_of(arguments.text("record").unwrap_or_default().as_bytes());
     let record = Record::from_line(line)?;
     let key = arguments.text("key").map(MemberKey::parse).transpose();
-    let key = key.map_err(|_| Fault::new(Reason::BAD_PARAM, "key is no Ed25519 key as OpenSSH writes it"))?;
+    let key = key.map_err(|_| Fault::new(Reason::BAD_PARAM, "key is no member's key as OpenSSH writes it"))?;
     let signer = usize::try_from(arguments.number("signer").unwrap_or_default()).ok();
-    let unsigned = Unsigned { record: &record, id: Digest::of(line), key: signer.zip(key) };
+    judge(view, Unsigned { record: &record, id: Digest::of(line), keys: signer.zip(key).into_iter().collect() })
+}
+
+/// What the rules would find of a record.
+pub fn judge(view: &dyn View, unsigned: Unsigned<'_>) -> Result<Preview, Fault> {
+    let record = unsigned.record;
     let judged = preview((view.ledger(), &view.head()?), &States(view), unsigned).map_err(|error| match error {
         ExecuteError::Base(error) => error,
         ExecuteError::Edition(_) => ViewError::Stopped,
@@ -77,7 +82,7 @@ fn foresee(view: &dyn View, arguments: &Arguments) -> Result<Preview, Fault> {
     let mut answer = Preview::default();
     match judged {
         Ok(applied) => {
-            answer.same = same(view, &record, &applied.subjects)?;
+            answer.same = same(view, record, &applied.subjects)?;
             answer.findings = applied.findings.into_iter().map(RuleFinding::from).collect();
         }
         Err(refusal) => {

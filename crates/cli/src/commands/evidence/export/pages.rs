@@ -13,21 +13,17 @@ use std::{
 };
 
 use plenary_core::Digest;
+use plenary_input::media_type;
 use plenary_rpc::client::web::Served;
 use plenary_verifier::page;
 use serde_json::json;
 
 use crate::{
-    client::session::Session,
-    exit::Exit,
-    files::write_into,
-    problem::Problem,
-    screen::Screen,
-    submission::{document, transfer},
+    client::session::Session, exit::Exit, files::write_into, problem::Problem, screen::Screen, submission::transfer,
 };
 
 /// Pages that are about the node, or that grow with every block; a single block has a page.
-const LEFT_OUT: [&str; 3] = ["api", "blocks", "network"];
+const LEFT_OUT: [&str; 4] = ["api", "blocks", "network", "sign-in"];
 
 /// The page on which files are verified; the copy has the one that needs no node.
 const VERIFY: &str = "/verify";
@@ -88,7 +84,7 @@ impl Copy<'_> {
             return Ok(file.clone());
         }
         let standing = self.session.remote.ask(async |client| client.document_standing(digest).await)?;
-        let ending = document::ending(standing.media_type.as_deref().unwrap_or_default());
+        let ending = media_type::ending(standing.media_type.as_deref().unwrap_or_default());
         let file = format!("documents/{}{ending}", digest.to_hex());
         let path = self.folder.join(&file);
         if !path.exists() {

@@ -4,6 +4,10 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{Digest, MemberKey, Moment, Name};
+use plenary_input::{
+    attendance::{List, rows::Row},
+    timezone,
+};
 use plenary_procedure::{
     meeting::report::ReportContent,
     state::Mode,
@@ -15,11 +19,7 @@ use super::{
     facts::{Facts, Meeting},
     synthetic::{self, Synthetic, SyntheticRecord},
 };
-use crate::{
-    commands::work::attendance::{List, rows::Row},
-    problem::Problem,
-    timezone,
-};
+use crate::problem::Problem;
 
 mod founding;
 
@@ -214,7 +214,7 @@ impl Writer<'_> {
     }
 
     fn zone(&self, name: &str, first: &str, last: &str) -> Result<Zone, Problem> {
-        timezone::table(name, moment(first)?, moment(last)?)
+        Ok(timezone::table(name, moment(first)?, moment(last)?)?)
     }
 
     fn enroll(&mut self) -> Result<(), Problem> {

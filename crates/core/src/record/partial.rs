@@ -3,12 +3,29 @@
 //! It is the record's line and the signatures of its first signers: what a
 //! record file is, short of the signatures that are missing.
 
-use plenary_core::{
-    Digest, MemberKey, Record, RecordError, RecordFile, Signature, SignatureError, Signer,
-    record::{FILE_BYTES_MAX, NAMESPACE},
+use std::fmt;
+
+use thiserror::Error;
+
+use super::{FILE_BYTES_MAX, NAMESPACE, Record, RecordError, RecordFile, Signer};
+use crate::{
+    hash::Digest,
+    signature::{MemberKey, Signature, SignatureError},
 };
 
-use crate::problem::Problem;
+/// Why a record cannot be signed, or is not complete.
+#[derive(Clone, Debug, Eq, Error, PartialEq)]
+pub enum PartialError {
+    /// It is malformed, or a signature is wrong.
+    #[error(transparent)]
+    Record(#[from] RecordError),
+    /// One key signs for two signers.
+    #[error("the key {} has signed this record already", .0.fingerprint())]
+    SignedTwice(MemberKey),
+    /// Somebody has yet to sign.
+    #[error("the signature of the {} {} is missing", .0.role, .0.who)]
+    Missing(Signer),
+}
 
 /// A record and the signatures that it has so far.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,12 +38,12 @@ pub struct PartialRecord {
 
 impl PartialRecord {
     /// A record that nobody has signed.
-    pub fn unsigned(line: Vec<u8>) -> Result<Self, Problem> {
+    pub fn unsigned(line: Vec<u8>) -> Result<Self, PartialError> {
         Ok(Self { record: Record::from_line(&line)?, line, armours: Vec::new(), keys: Vec::new() })
     }
 
     /// Reads a file and verifies the signatures that it has.
-    pub fn parse(bytes: &[u8]) -> Result<Self, Problem> {
+    pub fn parse(bytes: &[u8]) -> Result<Self, PartialError> {
         if FILE_BYTES_MAX < bytes.len() {
             return Err(RecordError::TooLong(bytes.len()).into());
         }
@@ -43,19 +60,16 @@ impl PartialRecord {
     }
 
     /// Adds the next signer's signature, which must be right.
-    pub fn add(&mut self, armour: String) -> Result<(), Problem> {
+    pub fn add(&mut self, armour: String) -> Result<(), PartialError> {
         let number = self.armours.len().saturating_add(1);
         if self.next_signer().is_none() {
             return Err(RecordError::SignatureCount { found: number, expected: self.record.signers.len() }.into());
         }
-        let wrong = |error: SignatureError| Problem::Record(RecordError::Signature { number, error });
+        let wrong = |error: SignatureError| PartialError::Record(RecordError::Signature { number, error });
         let signature = Signature::parse(&armour, NAMESPACE).map_err(wrong)?;
         signature.verify(&self.line, NAMESPACE).map_err(wrong)?;
         if self.keys.contains(signature.key()) {
-            return Err(Problem::RecordStep {
-                what: format!("the key {} has signed this record already", signature.key().fingerprint()),
-                remedy: "let the next signer sign with another key".to_owned(),
-            });
+            return Err(PartialError::SignedTwice(signature.key().clone()));
         }
         self.keys.push(signature.key().clone());
         self.armours.push(armour);
@@ -65,6 +79,11 @@ impl PartialRecord {
     /// The next signer; none once all have signed.
     pub fn next_signer(&self) -> Option<&Signer> {
         self.record.signers.get(self.armours.len())
+    }
+
+    /// The keys that have signed, in the order of the signers.
+    pub fn keys(&self) -> &[MemberKey] {
+        &self.keys
     }
 
     /// What the record says.
@@ -88,24 +107,27 @@ impl PartialRecord {
     }
 
     /// The record file, once all have signed.
-    pub fn complete(&self) -> Result<RecordFile, Problem> {
+    pub fn complete(&self) -> Result<RecordFile, PartialError> {
         match self.next_signer() {
-            Some(next) => Err(Problem::RecordStep {
-                what: format!("the signature of the {} {} is missing", next.role, next.who),
-                remedy: "pass the file on; they sign it with plenary record sign FILE".to_owned(),
-            }),
+            Some(next) => Err(PartialError::Missing(next.clone())),
             None => Ok(RecordFile::assemble(&self.line, &self.armours)?),
         }
+    }
+}
+
+/// The file's text, as it stands.
+impl fmt::Display for PartialRecord {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(str::from_utf8(&self.bytes()).map_err(|_| fmt::Error)?)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use ed25519_dalek::SigningKey;
-    use plenary_core::{Moment, Name, Object, signature::sign};
 
     use super::*;
-    use crate::exit::Exit;
+    use crate::{Moment, Name, Object, signature::sign};
 
     fn line() -> Vec<u8> {
         let name = |text: &str| Name::parse(text).unwrap();
@@ -137,23 +159,23 @@ mod tests {
         partial.add(signature(1)).unwrap();
         let mut partial = PartialRecord::parse(&partial.bytes()).unwrap();
         let problem = partial.complete().unwrap_err();
-        assert!(problem.message().contains("the signature of the secretariat tsb is missing"), "{}", problem.message());
+        assert!(problem.to_string().contains("the signature of the secretariat tsb is missing"), "{problem}");
         partial.add(signature(2)).unwrap();
         let file = partial.complete().unwrap();
         assert_eq!((file.bytes(), file.id()), (partial.bytes().as_slice(), partial.id()));
         assert!(file.verify().is_ok());
-        assert!(matches!(partial.add(signature(3)), Err(Problem::Record(RecordError::SignatureCount { .. }))));
+        assert!(matches!(partial.add(signature(3)), Err(PartialError::Record(RecordError::SignatureCount { .. }))));
     }
 
     #[test]
     fn nobody_signs_twice_and_nothing_wrong_is_added() {
         let mut partial = PartialRecord::unsigned(line()).unwrap();
         partial.add(signature(1)).unwrap();
-        assert_eq!(partial.add(signature(1)).unwrap_err().exit(), Exit::Usage);
+        assert!(matches!(partial.add(signature(1)), Err(PartialError::SignedTwice(_))));
         let other = sign(&SigningKey::from_bytes(&[2; 32]), b"other\n", NAMESPACE).unwrap();
-        assert!(matches!(partial.add(other), Err(Problem::Record(RecordError::Signature { number: 2, .. }))));
+        assert!(matches!(partial.add(other), Err(PartialError::Record(RecordError::Signature { number: 2, .. }))));
         let mut bytes = partial.bytes();
         bytes.extend_from_slice(b"more");
-        assert!(matches!(PartialRecord::parse(&bytes), Err(Problem::Record(RecordError::Trailing))));
+        assert!(matches!(PartialRecord::parse(&bytes), Err(PartialError::Record(RecordError::Trailing))));
     }
 }

@@ -9,10 +9,13 @@ use std::{
 };
 
 use calamine::{Data, Reader as _, SheetVisible, Xlsx, XlsxError};
-use plenary_node::saved;
+use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
-use crate::{files, problem::Problem};
+use crate::{
+    error::InputError,
+    saved::{self, SavedError},
+};
 
 /// What a workbook may inflate to, in bytes.
 const INFLATED_MAX: u64 = 64 << 20;
@@ -27,7 +30,7 @@ pub type Cells = BTreeMap<u32, String>;
 type Rows = BTreeMap<u64, Cells>;
 
 /// A table.
-#[derive(Debug)]
+#[derive(Debug, Deserialize, Serialize)]
 pub struct Sheet {
     /// The headings of its columns.
     pub headings: Cells,
@@ -37,8 +40,8 @@ pub struct Sheet {
 
 impl Sheet {
     /// Reads the table with the heading `needed` from the bytes of the file at `path`.
-    pub fn read(path: &Path, bytes: &[u8], needed: &str) -> Result<Self, Problem> {
-        let wrong = |what: &str, remedy: &str| Problem::usage(format!("{} {what}", path.display()), remedy);
+    pub fn read(path: &Path, bytes: &[u8], needed: &str) -> Result<Self, InputError> {
+        let wrong = |what: &str, remedy: &str| InputError::new(format!("{} {what}", path.display()), remedy);
         let again = "save it as XLSX without a password, or as CSV UTF-8";
         let found = if bytes.starts_with(b"PK\x03\x04") {
             let sheets = workbook(bytes).map_err(|_| wrong("is no XLSX workbook that can be read", again))?;
@@ -50,7 +53,8 @@ impl Sheet {
         } else if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
             return Err(wrong("is a workbook of Excel 97, or has a password", again));
         } else {
-            let text = files::decode(path, bytes)?;
+            let text =
+                saved::decode(bytes).map_err(|error| wrong(&format!("cannot be read: {error}"), SavedError::REMEDY))?;
             let found = SEPARATORS.into_iter().find_map(|separator| Self::below(lines(&text, separator)?, needed));
             // A quotation mark that nothing closes would make one cell of all rows below it.
             if found.is_some() && !text.matches('"').count().is_multiple_of(2) {

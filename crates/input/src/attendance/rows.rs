@@ -12,10 +12,12 @@ use plenary_procedure::{
 use serde::Serialize;
 
 use crate::{
-    args::values::parse_word,
-    forms::sheet::{Cells, Sheet, word},
-    problem::Problem,
+    error::InputError,
+    sheet::{Cells, Sheet, word},
 };
+
+/// The heading by which the table is found.
+pub const HEADING: &str = "mode";
 
 /// The columns that are read; a list needs no more of anybody.
 const COLUMNS: [&str; 8] = ["pid", "name", "affiliation", "mode", "category", "country", "organization", "salt"];
@@ -44,9 +46,13 @@ pub struct Row {
 }
 
 /// Reads the bytes of the file at `path`; gives its rows, and the headings of the columns that are not used.
-pub fn read(path: &Path, bytes: &[u8]) -> Result<(Vec<Row>, Vec<String>), Problem> {
-    let wrong = |what: String, remedy: &str| Problem::usage(format!("{}: {what}", path.display()), remedy);
-    let sheet = Sheet::read(path, bytes, "mode")?;
+pub fn read(path: &Path, bytes: &[u8]) -> Result<(Vec<Row>, Vec<String>), InputError> {
+    of(path, &Sheet::read(path, bytes, HEADING)?)
+}
+
+/// The same of a table that was read.
+pub fn of(path: &Path, sheet: &Sheet) -> Result<(Vec<Row>, Vec<String>), InputError> {
+    let wrong = |what: String, remedy: &str| InputError::new(format!("{}: {what}", path.display()), remedy);
     let (mut columns, mut unused) = (BTreeMap::new(), Vec::new());
     for (at, heading) in &sheet.headings {
         match COLUMNS.into_iter().find(|known| *known == word(heading).replace("organisation", "organization")) {
@@ -120,7 +126,8 @@ fn row(columns: &BTreeMap<&str, u32>, cells: &Cells) -> Result<Row, Unread> {
         "remote" | "online" => Mode::Remote,
         _ => return Err(("mode", "on-site or remote")),
     };
-    let category = filled("category").map(|cell| parse_word("", &cell.to_lowercase().replace([' ', '_'], "-")));
+    let category =
+        filled("category").map(|cell| serde_json::from_value(cell.to_lowercase().replace([' ', '_'], "-").into()));
     Ok(Row {
         pid: spelled("pid", filled("pid").map(str::to_lowercase))?,
         name: filled("name").map(str::to_owned),
@@ -146,9 +153,9 @@ mod tests {
     const PLAIN: &str = "name,mode,country,category\n\"Exemple, Zoé\",on-site,FR,member-state\nAl Synthetic,remote,,\n";
 
     /// The same table below a title, beside a sheet of notes, written by PyPI's `openpyxl`.
-    const WORKBOOK: &[u8] = include_bytes!("../../../../../../tests/vectors/saved/list.xlsx");
+    const WORKBOOK: &[u8] = include_bytes!("../../../../tests/vectors/saved/list.xlsx");
 
-    fn rows(table: &[u8]) -> Result<Vec<Row>, Problem> {
+    fn rows(table: &[u8]) -> Result<Vec<Row>, InputError> {
         read(Path::new("list"), table).map(|(rows, _)| rows)
     }
 
@@ -180,7 +187,7 @@ mod tests {
             ("mode,salt\nremote,01\n", "64 hexadecimal digits"),
             (&format!("mode,pid\nremote,{pid}\nremote,{pid}\n"), "twice"),
         ] {
-            let told = rows(table.as_bytes()).and_then(List::of).err().unwrap().message();
+            let told = rows(table.as_bytes()).and_then(List::of).err().unwrap().to_string();
             assert!(told.contains(words) && !told.contains("Synthetic"), "{told}");
         }
     }

@@ -7,7 +7,7 @@ use jiff::{Timestamp, fmt::temporal::Pieces, tz::TimeZone};
 use plenary_core::Moment;
 use plenary_procedure::values::{Change, Offset, Text, Title, Zone};
 
-use crate::{args::values::parse, problem::Problem};
+use crate::error::InputError;
 
 /// How long before the first and after the last moment the table reaches: half a year.
 const MARGIN_MS: u64 = 183 * 24 * 60 * 60 * 1_000;
@@ -22,11 +22,11 @@ const SEASONS: [(&[&str], &str); 5] = [
 ];
 
 /// The table of `name` that covers the time from `first` to `last` and some around it.
-pub fn table(name: &str, first: Moment, last: Moment) -> Result<Zone, Problem> {
+pub fn table(name: &str, first: Moment, last: Moment) -> Result<Zone, InputError> {
     let zone = find(name)?;
     let (from, to) = (first.minus_ms(MARGIN_MS), last.plus_ms(MARGIN_MS));
     let wrong = || {
-        Problem::usage(
+        InputError::new(
             format!("the zone {name} has offsets that no table holds"),
             "give another zone, or six years at most",
         )
@@ -45,14 +45,14 @@ pub fn table(name: &str, first: Moment, last: Moment) -> Result<Zone, Problem> {
             offsets.push(next);
         }
     }
-    let table = Zone { name: Text(parse::<Title>("the zone", name)?), offsets };
+    let table = Zone { name: Text(Title::parse(name).ok_or_else(wrong)?), offsets };
     if table.is_sound() { Ok(table) } else { Err(wrong()) }
 }
 
 /// The moment of a time in a zone, such as `2017-10-17 09:30`; one that states its own offset means that.
-pub fn instant(name: &str, local: &str) -> Result<Moment, Problem> {
+pub fn instant(name: &str, local: &str) -> Result<Moment, InputError> {
     let local = &dashed(local);
-    let wrong = |what: &str, remedy: &str| Problem::usage(format!("{local:?} {what}"), remedy);
+    let wrong = |what: &str, remedy: &str| InputError::new(format!("{local:?} {what}"), remedy);
     let (zone, example) = (find(name)?, "write it like 2017-10-17 09:30");
     let pieces = Pieces::parse(local.trim()).map_err(|_| wrong("is no local time", example))?;
     let time = pieces.time().ok_or_else(|| wrong("has no time of day", example))?;
@@ -96,31 +96,31 @@ pub fn departs(table: &Zone, from: Moment) -> Option<Moment> {
 }
 
 /// The moment that a time with its offset names, such as `2017-10-17T09:30:00+02:00`.
-pub fn moment(text: &str) -> Result<Moment, Problem> {
+pub fn moment(text: &str) -> Result<Moment, InputError> {
     let stamp: Option<Timestamp> = text.trim().parse().ok();
     let ms = stamp.and_then(|stamp| u64::try_from(stamp.as_millisecond()).ok());
     ms.and_then(Moment::from_ms).ok_or_else(|| {
-        Problem::usage(
+        InputError::new(
             format!("{text:?} is no time"),
             "write it like 2017-10-17T07:30:00Z or 2017-10-17T09:30:00+02:00",
         )
     })
 }
 
-fn find(name: &str) -> Result<TimeZone, Problem> {
+fn find(name: &str) -> Result<TimeZone, InputError> {
     if let Some((_, place)) = SEASONS.iter().find(|(words, _)| words.iter().any(|word| word.eq_ignore_ascii_case(name)))
     {
         let what = format!("{name} is the time of one season, and an hour off in the other: is {place} meant?");
-        return Err(Problem::usage(what, format!("name the zone by a place, such as {place}")));
+        return Err(InputError::new(what, format!("name the zone by a place, such as {place}")));
     }
     TimeZone::get(name).map_err(|_| {
-        Problem::usage(format!("{name:?} is no zone"), "give a name of the IANA database, such as Europe/Zurich")
+        InputError::new(format!("{name:?} is no zone"), "give a name of the IANA database, such as Europe/Zurich")
     })
 }
 
-fn timestamp(moment: Moment) -> Result<Timestamp, Problem> {
+fn timestamp(moment: Moment) -> Result<Timestamp, InputError> {
     let ms = i64::try_from(moment.as_ms()).ok();
-    ms.and_then(|ms| Timestamp::from_millisecond(ms).ok()).ok_or(Problem::Defect("a moment is out of range"))
+    ms.and_then(|ms| Timestamp::from_millisecond(ms).ok()).ok_or_else(|| InputError::defect("a moment is out of range"))
 }
 
 /// Offsets are whole minutes in every zone that is in use.
@@ -178,7 +178,7 @@ mod tests {
             ("Europe/Zurich", "7.6.17 09:30", "write it like"),
             ("EST", "2017-07-17 09:30", "is America/New_York meant?"),
         ] {
-            assert!(instant(zone, time).unwrap_err().message().contains(words), "{time}");
+            assert!(instant(zone, time).unwrap_err().to_string().contains(words), "{time}");
         }
         assert!(instant("Europe/Zurich", "17 October").is_err());
         assert!(instant("Europe/Atlantis", "2017-10-17 09:30").is_err());

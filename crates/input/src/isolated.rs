@@ -1,0 +1,83 @@
+//! Members' files, read in a process of their own.
+//!
+//! The readers of PDF and XLSX are large, and a node ends at any panic. So it starts its own program once more under
+//! another name, and whatever a file does to that one, the node hears only that it could not be read.
+
+use std::{
+    collections::BTreeSet,
+    env, fs,
+    io::{self, Read as _, Write as _},
+    os::unix::process::CommandExt as _,
+    path::Path,
+    process::{self, Command, ExitCode, Stdio},
+    sync::{Mutex, PoisonError},
+    thread,
+    time::Duration,
+};
+
+use plenary_hygiene::{check::check, finding::Kind};
+use serde::de::DeserializeOwned;
+
+use crate::{error::InputError, sheet::Sheet};
+
+/// The name under which the program reads a file and does nothing else.
+const NAME: &str = "plenary-reader";
+
+/// What is called the file where something is wrong with it: its own name may be a person's.
+pub const FILE: &str = "the file";
+
+/// How long a file may take.
+const PATIENCE: Duration = Duration::from_secs(8);
+
+/// One at a time, so that together they need no more memory than one.
+static TURN: Mutex<()> = Mutex::new(());
+
+/// The kinds of what should not be in a document, such as `e-mail`.
+pub fn findings(document: &[u8]) -> BTreeSet<String> {
+    ask(None, document).unwrap_or_else(|| [Kind::Unread.as_str().to_owned()].into())
+}
+
+/// The table with the heading `needed`.
+pub fn sheet(bytes: &[u8], needed: &str) -> Result<Sheet, InputError> {
+    ask(Some(needed), bytes).ok_or_else(|| InputError::new("the file cannot be read", "save it as CSV UTF-8"))?
+}
+
+fn ask<T: DeserializeOwned>(heading: Option<&str>, bytes: &[u8]) -> Option<T> {
+    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+    // This path is the running program also once an upgrade has replaced its file.
+    let mut command = Command::new("/proc/self/exe");
+    command.arg0(NAME).args(heading).env_clear().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut child = command.spawn().ok()?;
+    let written = child.stdin.take().map(|mut input| input.write_all(bytes));
+    let output = child.wait_with_output().ok()?;
+    written?.ok()?;
+    serde_json::from_slice(&output.stdout).ok()
+}
+
+/// Reads a file from standard input, if the program was started for that.
+pub fn serve() -> Option<ExitCode> {
+    let mut arguments = env::args_os();
+    arguments.next().filter(|name| name == NAME)?;
+    // Where memory runs out, the system ends this process and not the node.
+    drop(fs::write("/proc/self/oom_score_adj", "1000"));
+    thread::spawn(|| {
+        #[expect(clippy::disallowed_methods, reason = "this thread is the timer of a process without a runtime")]
+        thread::sleep(PATIENCE);
+        process::exit(1);
+    });
+    let heading = arguments.next().and_then(|heading| heading.into_string().ok());
+    Some(answer(heading.as_deref()).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS))
+}
+
+fn answer(heading: Option<&str>) -> io::Result<()> {
+    let mut bytes = Vec::new();
+    io::stdin().read_to_end(&mut bytes)?;
+    match heading {
+        Some(needed) => serde_json::to_writer(io::stdout(), &Sheet::read(Path::new(FILE), &bytes, needed))?,
+        None => {
+            let found = check(&bytes).map_err(io::Error::other)?;
+            serde_json::to_writer(io::stdout(), &found.iter().map(|it| it.kind.as_str()).collect::<BTreeSet<_>>())?;
+        }
+    }
+    io::stdout().flush()
+}
