@@ -189,6 +189,7 @@ pub fn pass_on(screen: &mut Screen<'_>, partial: &PartialRecord, path: &Path) ->
             screen.show(&format!("written    {shown}\nmissing    the signature of the {role} {who}\n"))?;
             screen.json(&json!({ "id": partial.id().to_string(), "file": shown.to_string(),
                 "missing": { "as": role.as_str(), "who": who.as_str() } }))?;
+            screen.say(&format!("pass it on, or leave it with the nodes: plenary record deposit {typed}"));
             screen.done(&format!("plenary record sign {typed}    (by the {role}, before {})", partial.record().expires))
         }
         None => {

@@ -15,7 +15,7 @@ use ssh_key::{
 };
 use thiserror::Error;
 
-use self::passkey::{Passkey, PasskeySignature};
+use self::passkey::{Assertion, Passkey, PasskeySignature};
 use crate::keys;
 
 pub mod passkey;
@@ -230,6 +230,22 @@ impl Signature {
             return Err(SignatureError::Armour);
         }
         Ok(Self { key, scheme: Scheme::Ed25519(Ed25519Signature { point, bytes: *bytes, trailer: trailer.to_vec() }) })
+    }
+
+    /// Finds among `keys` the passkey that has signed `message` at `origin`, and writes its signature.
+    ///
+    /// A browser does not say which key it has used.
+    pub fn of_assertion(
+        (assertion, origin): (&Assertion, &str),
+        keys: &[MemberKey],
+        message: &[u8],
+        namespace: &'static str,
+    ) -> Option<(MemberKey, String)> {
+        keys.iter().find_map(|key| {
+            let armour = key.passkey()?.armour(assertion, origin, namespace)?;
+            Self::parse(&armour, namespace).ok()?.verify(message, namespace).ok()?;
+            Some((key.clone(), armour))
+        })
     }
 
     /// Splits `text` after its first armoured signature.

@@ -45,6 +45,10 @@ pub(crate) fn find(path: &str) -> Option<Asset> {
         "/assets/source-sans-3.woff2" => ("font/woff2", include_bytes!("../assets/source-sans-3.woff2")),
         "/assets/source-serif-4.woff2" => ("font/woff2", include_bytes!("../assets/source-serif-4.woff2")),
         "/assets/live.js" => ("text/javascript; charset=utf-8", include_bytes!("../assets/live.js")),
+        "/assets/desk.css" => ("text/css; charset=utf-8", include_bytes!("../assets/desk.css")),
+        "/assets/passkey.js" => ("text/javascript; charset=utf-8", include_bytes!("../assets/passkey.js")),
+        "/assets/form.js" => ("text/javascript; charset=utf-8", include_bytes!("../assets/form.js")),
+        "/assets/receipt.js" => ("text/javascript; charset=utf-8", include_bytes!("../assets/receipt.js")),
         "/assets/icon.svg" => ("image/svg+xml", include_bytes!("../assets/icon.svg")),
         _ => return None,
     };

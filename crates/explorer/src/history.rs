@@ -10,7 +10,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use plenary_core::{Chain, Digest, Height, Subject, Tile, VerifiedRecord, merkle::leaf_hash};
+use plenary_core::{Chain, Digest, Height, Name, Subject, Tile, VerifiedRecord, merkle::leaf_hash};
 use plenary_procedure::{
     execute::{Head, Ledger, Slot},
     replay::{Found, Replay, founding_subjects},
@@ -118,6 +118,10 @@ impl Chains {
 }
 
 impl View for HistoricalView {
+    fn usual_group(&self) -> Option<&Name> {
+        self.present.usual_group()
+    }
+
     fn ledger(&self) -> &Ledger {
         self.present.ledger()
     }

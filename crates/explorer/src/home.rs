@@ -44,8 +44,10 @@ struct Groups {
 /// The first page of the ledger's group, or the groups where it has none or several.
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
     let latest: Page<RecordLine> =
-        request.ask("ledger_listLatestRecords", &params([("limit", limits::LATEST.into())]))?;
-    let latest = request.rows(latest.items);
+        request.ask("ledger_listLatestRecords", &params([("limit", limits::LATEST_READ.into())]))?;
+    let is_own =
+        |line: &RecordLine| line.group.as_ref().zip(request.group.as_ref()).is_none_or(|(of, own)| *of == own.id);
+    let latest = request.rows(latest.items.into_iter().filter(is_own).take(limits::LATEST).collect());
     let Some(group) = request.group.clone() else {
         let groups = request.walk("group_list", params([]))?.items;
         return Ok(Groups { layout: request.layout("Groups"), groups, latest }.render()?);

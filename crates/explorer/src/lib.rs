@@ -3,7 +3,7 @@
 //! The modules follow the addresses: `/meetings` is `meetings.rs`, and one meeting `meetings/meeting.rs`, each with
 //! its template in `templates`. `routes` lists them; `page` holds what they share, as `templates/parts.html` does for
 //! the templates. A page asks the node as any client does, through `plenary_rpc`'s methods, and writes HTML that needs
-//! no script.
+//! no script. What people do once they have signed in stands in `desk`.
 
 mod about;
 mod api;
@@ -11,6 +11,7 @@ mod asset;
 mod blocks;
 mod contributions;
 mod deliverables;
+mod desk;
 mod group;
 mod history;
 mod home;
@@ -22,10 +23,12 @@ mod page;
 mod participants;
 mod permits;
 mod records;
+mod registers;
 mod response;
 mod routes;
 mod rules;
 mod tally;
 mod verify;
 
-pub use routes::{router, weight};
+pub use page::visitor::{Guest, Workplace};
+pub use routes::{Site, router, weight};

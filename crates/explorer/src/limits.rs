@@ -17,6 +17,9 @@ pub(crate) const ITEMS_MAX: usize = 2_000;
 /// Records in the list of the latest on the first page: what fits beside the rest.
 pub(crate) const LATEST: usize = 10;
 
+/// Among how many of all groups they are looked for.
+pub(crate) const LATEST_READ: usize = 60;
+
 /// Dates ahead on the first page.
 pub(crate) const DATES: usize = 8;
 

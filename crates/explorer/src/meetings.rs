@@ -5,6 +5,7 @@ use plenary_rpc::answer::Meeting;
 
 use crate::page::{Layout, PageError, PageRequest, filters};
 
+pub(crate) mod agenda;
 pub(crate) mod meeting;
 pub(crate) mod schedule;
 

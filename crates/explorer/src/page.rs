@@ -9,9 +9,13 @@ pub(crate) mod finding;
 pub(crate) mod format;
 pub(crate) mod layout;
 pub(crate) mod link;
+pub(crate) mod offer;
+pub(crate) mod offices;
 pub(crate) mod record_row;
 pub(crate) mod request;
 pub(crate) mod version;
+pub(crate) mod visitor;
+pub(crate) mod wording;
 
 pub(crate) use self::{
     address::{Address, Form, Paths, Query},
@@ -23,4 +27,5 @@ pub(crate) use self::{
     record_row::RecordRow,
     request::{Names, PageRequest},
     version::Version,
+    visitor::{Visitor, Workplace},
 };

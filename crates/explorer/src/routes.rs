@@ -10,11 +10,14 @@ use axum::{
     extract::{Request, State},
     http::{HeaderMap, Method, StatusCode, header},
     response::{IntoResponse, Response},
+    routing,
 };
 use plenary_core::Height;
 use plenary_rpc::{
+    answer::{Action, Decision, Liaison, Proposal},
     openrpc,
     reader::{Context, Params, Reader},
+    session::Session,
     view::View,
 };
 use serde_json::value::RawValue;
@@ -25,28 +28,32 @@ use crate::{
     blocks::{self, block},
     contributions::{self, contribution},
     deliverables::{self, certificate, deliverable, dossier, provenance},
-    group,
+    desk, group,
     history::History,
     home, limits,
     meetings::{self, meeting},
     network,
     organizations::{self, organization},
-    page::{Address, Form, OF_GROUP, PageError, PageRequest, request::params},
+    page::{Address, Form, OF_GROUP, PageError, PageRequest, Visitor, Workplace, request::params},
     participants::{self, participant},
     permits::Permits,
     records::{self, receipt, record},
+    registers,
     response::{refuse, send},
     rules::{self, rule},
     tally::Tally,
     verify::{self, evidence},
 };
 
+mod forms;
+
 /// How long a page may be waited for; people give up at about this time.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// What the pages share between requests.
 #[derive(Clone)]
-struct Site {
+pub struct Site {
+    workplace: Option<Arc<Workplace>>,
     public_url: Option<Arc<str>>,
     context: Context,
     permits: Permits,
@@ -59,11 +66,7 @@ struct Site {
 ///
 /// `public_url` is the address that people use, such as `https://ledger.example.org`, if it is not this machine's.
 pub fn router(view: Arc<dyn View>, public_url: Option<&str>) -> Router {
-    let context = Context::new(Arc::clone(&view));
-    let public_url = public_url.map(|url| url.trim_end_matches('/').into());
-    let (permits, tally, history) = (Permits::default(), Arc::default(), Arc::default());
-    let site = Site { public_url, context, permits, view, tally, history };
-    Router::new().fallback(answer).with_state(site)
+    Site::new(view, public_url).pages()
 }
 
 /// How many calls a request for a path of the pages counts as, where calls are limited.
@@ -87,6 +90,11 @@ fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         ["rules", id] => rule::page(request, id),
         ["meetings"] => meetings::page(request),
         ["meetings", id] => meeting::page(request, id),
+        ["meetings", id, "agenda"] => meetings::agenda::page(request, id),
+        ["decisions", rest @ ..] => registers::page::<Decision>(request, rest),
+        ["actions", rest @ ..] => registers::page::<Action>(request, rest),
+        ["liaisons", rest @ ..] => registers::page::<Liaison>(request, rest),
+        ["proposals", rest @ ..] => registers::page::<Proposal>(request, rest),
         ["participants"] => participants::page(request),
         ["participants", id] => participant::page(request, id),
         ["organisations"] => organizations::page(request),
@@ -123,7 +131,15 @@ fn source(request: &PageRequest<'_>) -> Result<Box<RawValue>, PageError> {
         ["rules"] => ("rule_list", Params::new()),
         ["rules", id] => ("rule_get", params([("id", (*id).into())])),
         ["meetings"] => ("meeting_list", request.of_group()),
-        ["meetings", id] => ("meeting_get", request.of_id(id)),
+        ["meetings", id] | ["meetings", id, "agenda"] => ("meeting_get", request.of_id(id)),
+        ["decisions"] => ("decision_list", request.of_group()),
+        ["decisions", id] => ("decision_get", request.of_id(id)),
+        ["actions"] => ("action_list", request.of_group()),
+        ["actions", id] => ("action_get", request.of_id(id)),
+        ["liaisons"] => ("liaison_list", request.of_group()),
+        ["liaisons", id] => ("liaison_get", request.of_id(id)),
+        ["proposals"] => ("proposal_list", request.of_group()),
+        ["proposals", id] => ("proposal_get", request.of_id(id)),
         ["participants"] => ("participant_list", request.of_group()),
         ["participants", id] => ("participant_get", request.of_id(id)),
         ["organisations"] => ("organization_list", Params::new()),
@@ -146,16 +162,19 @@ fn source(request: &PageRequest<'_>) -> Result<Box<RawValue>, PageError> {
 }
 
 async fn answer(State(site): State<Site>, request: Request) -> Response {
+    let address = site.address(&request);
+    if let (Some(workplace), Some(address)) = (&site.workplace, address.as_ref().filter(|address| desk::has(address))) {
+        return forms::answer(&site, workplace, address, request).await;
+    }
     if ![Method::GET, Method::HEAD].contains(request.method()) {
         return (StatusCode::METHOD_NOT_ALLOWED, [(header::ALLOW, "GET, HEAD")]).into_response();
     }
     if let Some(asset) = asset::find(request.uri().path()) {
         return asset::send(asset, request.headers());
     }
-    let Some(mut address) = Address::read(request.uri()) else {
+    let Some(address) = address else {
         return refuse(None, &PageError::Address);
     };
-    address.origin = site.origin(request.headers());
     let sent = match address.parts().as_slice() {
         ["deliverables", id, "dossier.tar"] => {
             Some(timeout(PAGE_TIMEOUT, dossier::send(&site.context, &address, id)).await)
@@ -188,6 +207,43 @@ async fn write(site: &Site, address: Arc<Address>) -> Result<(String, Form), Pag
 }
 
 impl Site {
+    /// Pages that are only read.
+    pub fn new(view: Arc<dyn View>, public_url: Option<&str>) -> Self {
+        let context = Context::new(Arc::clone(&view));
+        let public_url = public_url.map(|url| url.trim_end_matches('/').into());
+        let (permits, tally, history) = (Permits::default(), Arc::default(), Arc::default());
+        Self { workplace: None, public_url, context, permits, view, tally, history }
+    }
+
+    /// The same, in which people sign in and work.
+    pub fn with(self, workplace: Workplace) -> Self {
+        Self { workplace: Some(Arc::new(workplace)), ..self }
+    }
+
+    /// All pages.
+    pub fn pages(&self) -> Router {
+        Router::new().fallback(answer).with_state(self.clone())
+    }
+
+    /// What is open to everybody also where the ledger is not: the way in, and the files that it needs.
+    pub fn entrance(&self) -> Router {
+        let paths = ["/sign-in", "/sign-in/{step}", "/assets/{name}"].into_iter();
+        paths.fold(Router::new(), |router, path| router.route(path, routing::any(answer))).with_state(self.clone())
+    }
+
+    /// What is asked for, and by whom.
+    fn address(&self, request: &Request) -> Option<Address> {
+        let session = request.extensions().get::<Session>().cloned();
+        Some(Address {
+            origin: self.origin(request.headers()),
+            visitor: session
+                .zip(self.workplace.clone())
+                .map(|(session, workplace)| Arc::new(Visitor::new(session, workplace))),
+            entrance: self.workplace.as_ref().map(|it| it.guests.first().map(|guest| guest.title.clone())),
+            ..Address::read(request.uri())?
+        })
+    }
+
     /// The address of this node for people: as configured, or else as this request named it.
     fn origin(&self, headers: &HeaderMap) -> Option<String> {
         let asked = || Some(format!("http://{}", headers.get(header::HOST)?.to_str().ok()?));

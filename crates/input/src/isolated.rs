@@ -9,8 +9,8 @@ use std::{
     io::{self, Read as _, Write as _},
     os::unix::process::CommandExt as _,
     path::Path,
-    process::{self, Command, ExitCode, Stdio},
-    sync::{Mutex, PoisonError},
+    process::{Command, ExitCode, Stdio},
+    sync::{Mutex, PoisonError, mpsc},
     thread,
     time::Duration,
 };
@@ -60,13 +60,10 @@ pub fn serve() -> Option<ExitCode> {
     arguments.next().filter(|name| name == NAME)?;
     // Where memory runs out, the system ends this process and not the node.
     drop(fs::write("/proc/self/oom_score_adj", "1000"));
-    thread::spawn(|| {
-        #[expect(clippy::disallowed_methods, reason = "this thread is the timer of a process without a runtime")]
-        thread::sleep(PATIENCE);
-        process::exit(1);
-    });
     let heading = arguments.next().and_then(|heading| heading.into_string().ok());
-    Some(answer(heading.as_deref()).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS))
+    let (done, outcome) = mpsc::channel();
+    thread::spawn(move || done.send(answer(heading.as_deref())));
+    Some(if matches!(outcome.recv_timeout(PATIENCE), Ok(Ok(()))) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn answer(heading: Option<&str>) -> io::Result<()> {

@@ -72,6 +72,9 @@ pub struct WebConfig {
     pub calls_per_second: u32,
     /// Who may read the ledger here.
     pub readers: Visibility,
+    /// The group that is meant where the ledger has several and none is named.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<Text<Name>>,
 }
 
 /// How the node talks to other nodes.
@@ -118,6 +121,8 @@ pub struct VaultConfig {
     pub organization: Option<Text<Name>>,
     /// The vault's folder, under the node's home unless it begins with a slash.
     pub folder: PathBuf,
+    /// To whom pages show its names.
+    pub readers: Visibility,
 }
 
 /// What is said of settings outside of the file.
@@ -521,7 +526,7 @@ mod tests {
 
     #[test]
     fn the_table_and_the_fields_are_the_same() {
-        let full = ["name", "public_url", "proxy", "organization"]
+        let full = ["name", "public_url", "proxy", "group", "organization"]
             .iter()
             .fold(reference(), |text, key| text.replace(&format!("\n# {key} = "), &format!("\n{key} = ")));
         let config = read(&full).unwrap();

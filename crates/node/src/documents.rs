@@ -6,6 +6,7 @@ pub(crate) mod erasure;
 pub(crate) mod exchange;
 pub(crate) mod maintenance;
 pub(crate) mod mentions;
+pub(crate) mod pending;
 pub(crate) mod quota;
 pub(crate) mod scrub;
 
@@ -23,6 +24,7 @@ use plenary_net::PeerName;
 use plenary_procedure::state::contribution::Visibility;
 use plenary_rpc::{
     documents::readable::{Readable, are_lists_apart},
+    pending::PendingRecords,
     view::{DocumentCounts, DocumentView, View as LedgerView},
 };
 use plenary_shelf::Shelf;
@@ -83,6 +85,8 @@ struct Awaited {
 pub(crate) struct Documents {
     shared: Arc<Shared>,
     pub(crate) shelf: Arc<Shelf>,
+    /// The records that wait for a further signature, whose files are kept and copied too.
+    pub(crate) pending: Arc<PendingRecords>,
     /// Who may read a document of which no record says it.
     pub(crate) default_readers: Visibility,
     /// The most bytes for the documents of one organisation.
@@ -94,10 +98,11 @@ pub(crate) struct Documents {
 
 impl Documents {
     /// The documents on `shelf`, for the node's settings.
-    pub(crate) fn new(shared: Arc<Shared>, shelf: Shelf, config: &DocumentsConfig) -> Self {
+    pub(crate) fn new(shared: Arc<Shared>, shelf: Shelf, pending: PendingRecords, config: &DocumentsConfig) -> Self {
         Self {
             shared,
             shelf: Arc::new(shelf),
+            pending: Arc::new(pending),
             default_readers: config.readers,
             quota_per_owner: config.share(),
             memory: Mutex::default(),

@@ -85,6 +85,16 @@ impl Home {
         self.0.join("documents")
     }
 
+    /// The folder of records that wait for a further signature.
+    pub fn pending(&self) -> PathBuf {
+        self.0.join("pending")
+    }
+
+    /// The synthetic people as whom anybody may sign in to a demonstration.
+    pub fn guests(&self) -> PathBuf {
+        self.0.join("guests")
+    }
+
     /// The signer guard and journal.
     pub fn journal(&self) -> PathBuf {
         self.0.join("journal")

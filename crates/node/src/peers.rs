@@ -52,7 +52,12 @@ impl Peers {
 
     /// Tells the others that the loop moves, and whether this node votes.
     pub(crate) fn send_heartbeat(&self) {
-        let heartbeat = Heartbeat { votes: self.shared.votes(&self.shared.status.get()), clock: Text(clock::now()) };
+        let status = self.shared.status.get();
+        let heartbeat = Heartbeat {
+            votes: self.shared.votes(&status),
+            clock: Text(clock::now()),
+            pending: status.pending.map(Text),
+        };
         let statement = Statement { heartbeat: Some(heartbeat), ..Statement::own(self.shared.store.ledger().newest()) };
         if let Err(error) = self.net.state(statement.encode()) {
             debug!(%error, "a heartbeat was not sent");

@@ -1,17 +1,16 @@
 //! Starts a node: from its home to the loop, the servers and the tasks beside it.
 
 mod rebuilding;
+mod routes;
 
 use std::{collections::BTreeMap, mem, net::SocketAddr, pin::Pin, sync::Arc, thread};
 
-use axum::Router;
 use plenary_consensus::Replica;
 use plenary_core::ValidatorKey;
 use plenary_net::{Config as NetConfig, Event as NetEvent, Events, Handle, Identity, Network, PeerName};
-use plenary_procedure::state::Visibility;
 use plenary_rpc::{
-    documents,
-    server::{self, Limit, host::Hosts, members::members_only},
+    pending::PendingRecords,
+    server::{self, host::Hosts},
 };
 use plenary_shelf::Shelf;
 use plenary_store::Store;
@@ -27,8 +26,11 @@ use crate::{
     attestor::Attestor,
     checkpoints::witnesses::Witnesses,
     clock,
-    config::{Config, Settings, WebConfig},
-    documents::{Documents, attestations::Attestations, exchange::DocumentExchange, maintenance::DocumentMaintenance},
+    config::{Config, Settings},
+    documents::{
+        Documents, attestations::Attestations, exchange::DocumentExchange, maintenance::DocumentMaintenance,
+        pending::PendingSync,
+    },
     dossiers::archive::{ApprovalArchiver, DossierArchive},
     error::NodeError,
     home::{Home, HomeError, Keys, keyfile},
@@ -102,7 +104,7 @@ async fn work(
     let entrusted = Entrusted { vault, attestor: attestor(home, &opened, &schedule)? };
     let (node, submit) = share(&opened, store, (schedule, entries), journal.trouble.clone())?;
     let shared = Arc::clone(&node.shared);
-    let router = routes(&node, &opened.config.web)?;
+    let router = routes::all(&node, home, &opened.config)?;
     let (net, mut events) = start_network(&opened, &shared)?;
     let requests = events.documents();
     let (witnesses, replies) = Witnesses::new(Arc::clone(&shared), runtime::Handle::current());
@@ -145,26 +147,15 @@ fn share(
         warn!("this node follows the others and signs nothing");
         shared.status.update(|status| status.trouble = Some((trouble, clock::now())));
     }
-    let documents = Arc::new(Documents::new(Arc::clone(&shared), shelf, &config.documents));
+    let documents = Arc::new(Documents::new(
+        Arc::clone(&shared),
+        shelf,
+        PendingRecords::open(&opened.home.pending()),
+        &config.documents,
+    ));
     let dossiers = DossierArchive::of(opened.home.clone());
-    Ok((Arc::new(NodeView { shared, documents, dossiers }), submit))
-}
-
-/// What members and browsers reach, open to those readers whom the settings name.
-fn routes(node: &Arc<NodeView>, web: &WebConfig) -> Result<Router, NodeError> {
-    let (shelf, default_readers) = (Arc::clone(&node.documents.shelf), node.documents.default_readers);
-    let limit = Limit::from(web.rate());
-    let documents =
-        documents::router(node.clone(), shelf, default_readers, limit.clone()).map_err(NodeError::Random)?;
-    let pages = plenary_explorer::router(node.clone(), web.public_url.as_deref());
-    let pages = server::limited(pages, limit.clone(), plenary_explorer::weight);
-    let open = server::router(node.clone(), limit.clone()).merge(pages).merge(documents);
-    match web.readers {
-        Visibility::Public => Ok(open),
-        Visibility::Members | Visibility::Restricted => {
-            members_only(open, node.clone(), limit).map_err(NodeError::Random)
-        }
-    }
+    let usual_group = config.web.group.clone().map(|group| group.0);
+    Ok((Arc::new(NodeView { shared, documents, dossiers, usual_group }), submit))
 }
 
 /// The names that the node answers to: for members, and for those who watch it.
@@ -216,6 +207,7 @@ fn start_tasks(
     let mut tasks = JoinSet::new();
     let maintenance = DocumentMaintenance::new(Arc::clone(documents), node.clone(), attestations);
     tasks.spawn(maintenance.run(Arc::clone(&exchange), stop.clone()));
+    tasks.spawn(PendingSync::new(Arc::clone(documents), Arc::clone(&exchange), node.clone()).run());
     if let Some(requests) = requests {
         tasks.spawn(exchange.run(requests));
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use plenary_consensus::{CommitCertificate, Participation};
 use plenary_core::{
-    Checkpoint, Digest, Header, Height, InclusionProof, Name, Receipt, Seal, Subject, Tile, VerifiedRecord,
+    Checkpoint, Digest, Header, Height, InclusionProof, Moment, Name, Receipt, Seal, Subject, Tile, VerifiedRecord,
     record::id_of,
 };
 use plenary_procedure::{
@@ -24,6 +24,7 @@ use tokio::{sync::watch, time::Instant};
 use tracing::error;
 
 use crate::{
+    clock,
     documents::{Documents, MENTIONS_MAX},
     dossiers::{self, archive::DossierArchive},
     shared::{Shared, evidence, status::PeerStatus, submissions::Settled},
@@ -38,6 +39,7 @@ pub(crate) struct NodeView {
     pub(crate) shared: Arc<Shared>,
     pub(crate) documents: Arc<Documents>,
     pub(crate) dossiers: DossierArchive,
+    pub(crate) usual_group: Option<Name>,
 }
 
 fn unreadable(error: StoreError) -> ViewError {
@@ -74,6 +76,14 @@ impl NodeView {
 }
 
 impl View for NodeView {
+    fn usual_group(&self) -> Option<&Name> {
+        self.usual_group.as_ref()
+    }
+
+    fn now(&self) -> Moment {
+        clock::now()
+    }
+
     fn ledger(&self) -> &Ledger {
         self.shared.store.ledger()
     }

@@ -25,7 +25,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    io,
+    fmt, io,
     sync::{
         Mutex, PoisonError,
         atomic::{AtomicU64, Ordering},
@@ -35,7 +35,7 @@ use std::{
 
 use axum::http::{header, request::Parts};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use plenary_core::{Digest, MemberKey, Name, Signature, Subject};
+use plenary_core::{Digest, MemberKey, Name, Signature, Signer, Subject};
 use plenary_procedure::{state::SubjectState, values::Pid};
 use thiserror::Error;
 use tokio::time::Instant;
@@ -174,17 +174,33 @@ impl Requester {
         })
     }
 
-    /// Whether the ledger has `key` in force for the requester; a node's key reads nothing.
-    fn has(&self, key: &MemberKey, view: &dyn View) -> Result<bool, ViewError> {
-        let Some(subject) = self.subject() else { return Ok(false) };
-        let (time, key) = (view.head()?.time, key.to_string());
-        Ok(match view.subject(&subject)?.map(|found| found.state) {
-            Some(SubjectState::Participant(participant)) => {
-                participant.merged_into.is_none() && participant.keys.check(&self.who, &key, time).is_ok()
-            }
-            Some(SubjectState::Organization(organization)) => organization.keys.check(&self.who, &key, time).is_ok(),
-            Some(_) | None => false,
-        })
+    /// Whom a signer of a record of `group` stands for.
+    pub fn of(signer: &Signer, group: Option<&Name>) -> Self {
+        let is_person = Pid::parse(signer.who.as_str()).is_some();
+        Self { group: group.filter(|_| is_person).cloned(), who: signer.who.clone() }
+    }
+
+    /// The requester's keys in force; a node's key is none of them.
+    pub fn keys(&self, view: &dyn View) -> Result<Vec<MemberKey>, ViewError> {
+        let Some(subject) = self.subject() else { return Ok(Vec::new()) };
+        let keys = match view.subject(&subject)?.map(|found| found.state) {
+            Some(SubjectState::Participant(participant)) if participant.merged_into.is_none() => participant.keys,
+            Some(SubjectState::Organization(organization)) => organization.keys,
+            Some(_) | None => return Ok(Vec::new()),
+        };
+        Ok(keys.in_force(view.head()?.time).filter_map(|period| MemberKey::parse(&period.key).ok()).collect())
+    }
+
+    /// Whether the ledger has `key` in force for the requester.
+    pub(crate) fn has(&self, key: &MemberKey, view: &dyn View) -> Result<bool, ViewError> {
+        Ok(self.keys(view)?.contains(key))
+    }
+}
+
+impl fmt::Display for Requester {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.group.iter().try_for_each(|group| write!(f, "{group}/"))?;
+        self.who.fmt(f)
     }
 }
 
@@ -226,9 +242,30 @@ impl Challenges {
 
     /// A text to sign for a request, with a challenge of its own.
     pub fn text(&self, request: &RequestLine<'_>) -> String {
+        self.text_with(request, self.fresh().as_bytes())
+    }
+
+    /// A challenge that nobody has had.
+    pub(crate) fn fresh(&self) -> Digest {
         let ends = self.at(Instant::now()).saturating_add(ms(limits::READ_CHALLENGE_TIME));
         let number = self.made.fetch_add(1, Ordering::Relaxed);
-        self.text_with(request, &self.challenge(ends, number))
+        Digest::from_bytes(self.challenge(ends, number))
+    }
+
+    /// Whether this node has made a challenge, and not long ago.
+    pub(crate) fn is_fresh(&self, challenge: &Digest) -> bool {
+        self.check(challenge.as_bytes()).is_ok_and(|ends| self.at(Instant::now()) < ends)
+    }
+
+    /// Uses up a challenge that a member's key has signed.
+    pub(crate) fn redeem(
+        &self,
+        challenge: &Digest,
+        requester: Requester,
+        key: MemberKey,
+    ) -> Result<Requester, AuthenticationError> {
+        self.check(challenge.as_bytes())?;
+        self.note(Signed { requester, key, challenge: *challenge.as_bytes() })
     }
 
     /// The member who has signed a request, by its header `Authorization`.
@@ -268,7 +305,7 @@ impl Challenges {
         Ok(Signed { requester, key: signature.key().clone(), challenge })
     }
 
-    fn text_with(&self, request: &RequestLine<'_>, challenge: &Challenge) -> String {
+    pub(crate) fn text_with(&self, request: &RequestLine<'_>, challenge: &Challenge) -> String {
         text_of(&self.ledger, request, &Digest::from_bytes(*challenge))
     }
 

@@ -38,6 +38,7 @@ use crate::{
 
 pub(crate) mod address;
 pub mod credentials;
+mod pending;
 pub mod transfer;
 pub mod web;
 

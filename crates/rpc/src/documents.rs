@@ -19,7 +19,10 @@ use base64::{Engine as _, prelude::BASE64_STANDARD};
 use futures_util::stream;
 use http_body_util::BodyExt as _;
 use plenary_core::{Digest, Name};
-use plenary_procedure::{state::Visibility, values::Document};
+use plenary_procedure::{
+    state::Visibility,
+    values::{Document, document},
+};
 use plenary_shelf::{Arrival, Shelf, ShelfError};
 use tokio::{
     task,
@@ -39,6 +42,7 @@ use crate::{
         quota::{Permit, Quota},
         rate::{Limit, RateLimiter},
     },
+    pending::PendingRecords,
     reason::Reason,
     server::{
         conditions, members,
@@ -47,6 +51,7 @@ use crate::{
     view::{DocumentView, View},
 };
 
+mod drafts;
 pub(crate) mod range;
 pub mod readable;
 pub(crate) mod upload_quota;
@@ -72,6 +77,7 @@ pub struct Documents {
     uploads: UploadQuota,
     /// The documents that strangers send.
     arriving: Quota<Digest>,
+    pending: Option<Arc<PendingRecords>>,
 }
 
 /// A document that comes in.
@@ -92,12 +98,7 @@ pub fn router(
     usual: Visibility,
     limit: impl Into<Limit>,
 ) -> io::Result<Router> {
-    let challenges = Challenges::new(view.ledger().id())?;
-    let limiter = limit.into().limiter;
-    let (uploads, arriving) = (UploadQuota::default(), Quota::new(limits::CONNECTIONS_MAX));
-    let documents = Arc::new(Documents { view, shelf, usual, challenges, limiter, uploads, arriving });
-    let route = routing::get(get).head(head).put(put);
-    Ok(Router::new().route("/documents/{name}", route).with_state(documents))
+    Ok(Arc::new(Documents::new(view, shelf, usual, limit.into())?).router())
 }
 
 async fn get(State(documents): State<Arc<Documents>>, Path(name): Path<String>, request: Request) -> Response {
@@ -122,6 +123,23 @@ fn either(answered: Answered) -> Response {
 }
 
 impl Documents {
+    /// The documents on `shelf`; `usual` are their readers where no record says who.
+    pub fn new(view: Arc<dyn View>, shelf: Arc<Shelf>, usual: Visibility, limit: Limit) -> io::Result<Self> {
+        let challenges = Challenges::new(view.ledger().id())?;
+        let (uploads, arriving) = (UploadQuota::default(), Quota::new(limits::CONNECTIONS_MAX));
+        Ok(Self { view, shelf, usual, challenges, limiter: limit.limiter, uploads, arriving, pending: None })
+    }
+
+    /// The same, of which those that these records name are read by their signers.
+    pub fn with_pending(self, pending: Arc<PendingRecords>) -> Self {
+        Self { pending: Some(pending), ..self }
+    }
+
+    /// Their route.
+    pub fn router(self: Arc<Self>) -> Router {
+        Router::new().route("/documents/{name}", routing::get(get).head(head).put(put)).with_state(self)
+    }
+
     /// `GET`
     async fn get(self: Arc<Self>, name: &str, parts: Parts) -> Answered {
         let digest = self.admit(name, &parts)?;
@@ -243,10 +261,7 @@ impl Documents {
 
     /// The requester who has signed, also where that was seen to before it came here.
     fn requester(&self, parts: &Parts) -> Result<Requester, Box<Response>> {
-        match parts.extensions.get::<Requester>() {
-            Some(requester) => Ok(requester.clone()),
-            None => members::requester(&self.challenges, parts, self.view.as_ref(), refusal),
-        }
+        members::requester(&self.challenges, parts, self.view.as_ref(), refusal)
     }
 
     /// The document that is asked for and its size, if it is here and for the requester.
@@ -254,7 +269,8 @@ impl Documents {
         let known = self.known(digest)?;
         let Some(readable) = self.find(digest, &known)? else {
             let fault = Fault::new(Reason::NO_SUCH_FILE, "no record names such a document");
-            return Err(refusal(StatusCode::NOT_FOUND, fault));
+            let enclosed = self.enclosed(digest, parts)?.zip(self.shelf.size(digest));
+            return enclosed.ok_or_else(|| refusal(StatusCode::NOT_FOUND, fault));
         };
         if readable.visibility != Visibility::Public {
             let reader = self.requester(parts)?;
@@ -271,6 +287,16 @@ impl Documents {
             refusal(StatusCode::NOT_FOUND, fault)
         })?;
         Ok((readable.document, size))
+    }
+
+    /// A document as a pending record names it, of which the requester is a signer.
+    fn enclosed(&self, digest: &Digest, parts: &Parts) -> Result<Option<Document>, Box<Response>> {
+        let is_it = |document: &Document| document.digest.0 == *digest;
+        let Some(pending) = self.pending.as_ref().filter(|pending| pending.documents().iter().any(is_it)) else {
+            return Ok(None);
+        };
+        let theirs = pending.of(&self.requester(parts)?, self.view.as_ref()).unwrap_or_default();
+        Ok(theirs.iter().flat_map(|partial| document::named(&partial.record().body)).find(is_it))
     }
 
     /// The bytes of a document, as fast as they are taken.

@@ -16,9 +16,11 @@ mod methods;
 pub mod openrpc;
 pub mod participation;
 mod paths;
+pub mod pending;
 pub mod reader;
 pub mod reason;
 pub mod server;
+pub mod session;
 pub mod view;
 pub mod witness;
 

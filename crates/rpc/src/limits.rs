@@ -176,3 +176,21 @@ pub const ARRIVALS_MAX: usize = 4;
 
 /// How long a document is kept that no record names: the time to write one.
 pub const UNNAMED_TIME: Duration = Duration::from_secs(24 * 3_600);
+
+/// How long somebody stays signed in: a day of a meeting, with its evening.
+pub const SESSION_TIME: Duration = Duration::from_secs(16 * 3_600);
+
+/// The sessions of one person or office, whose oldest gives way to a new one.
+pub const SESSIONS_PER_MEMBER_MAX: usize = 16;
+
+/// The sessions of all together.
+pub const SESSIONS_MAX: usize = 16_384;
+
+/// The records of one first signer that wait for other signatures.
+pub const PENDING_PER_MEMBER_MAX: usize = 10;
+
+/// How many of those that one signer has had deleted are remembered, lest another node bring them back.
+pub const RECALLED_PER_MEMBER_MAX: usize = 40;
+
+/// Both, of all signers together.
+pub const PENDING_MAX: usize = 2_000;

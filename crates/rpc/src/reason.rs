@@ -149,6 +149,8 @@ reasons! {
     TIMED_OUT = -32005, "timed_out", LIMITS, "ask for less; ledger_getSubmission tells what became of a record";
     /// As many records wait as there is room for.
     QUEUE_FULL = -32005, "queue_full", LIMITS, "send the record again in some seconds";
+    /// A signer has as many records waiting for other signatures as nodes keep.
+    TOO_MANY_PENDING = -32005, "too_many_pending", LIMITS, "have one of them signed or deleted, or pass the file on yourself";
     /// There is no room for documents.
     NO_ROOM = -32005, "no_room", LIMITS, "send it to another node, and tell this one's operator";
     /// The upload does not go on where it stopped.

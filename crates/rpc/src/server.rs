@@ -46,7 +46,7 @@ pub use crate::limits::{
     rate::{Limit, Rate},
 };
 
-pub(crate) mod body;
+pub mod body;
 pub(crate) mod compression;
 pub mod conditions;
 pub(crate) mod connection;
@@ -59,6 +59,7 @@ pub mod host;
 pub(crate) mod idle;
 pub(crate) mod ids;
 pub mod members;
+pub mod pending;
 pub(crate) mod response;
 pub(crate) mod send_quota;
 pub(crate) mod tiles;

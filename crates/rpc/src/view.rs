@@ -378,6 +378,16 @@ pub trait View: Send + Sync + 'static {
     /// Takes note of a call that was answered, without waiting; a view that counts none leaves this out.
     fn answered(&self, _call: &Answered) {}
 
+    /// The group that is meant where the ledger has several and none is named.
+    fn usual_group(&self) -> Option<&Name> {
+        None
+    }
+
+    /// The time by the node's clock; a view without one has that of the last block.
+    fn now(&self) -> Moment {
+        self.head().map(|head| head.time).unwrap_or_default()
+    }
+
     /// What the node says of itself.
     fn status(&self) -> Result<NodeStatus, ViewError>;
 

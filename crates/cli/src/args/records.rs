@@ -260,6 +260,22 @@ pub enum RecordVerb {
         /// The record file
         file: PathBuf,
     },
+    /// Leave a record with the nodes, for who has to sign it next
+    Deposit {
+        /// The record file
+        file: PathBuf,
+    },
+    /// Fetch the records that the nodes keep for you and others to sign
+    Collect {
+        /// The folder for them
+        #[arg(long, value_name = "FOLDER", default_value = ".")]
+        out: PathBuf,
+    },
+    /// Have the nodes delete a record that you have left with them
+    Recall {
+        /// The record file
+        file: PathBuf,
+    },
     /// Write a record of any type by its form
     Make {
         /// The type, such as meeting.announce

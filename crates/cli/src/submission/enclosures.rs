@@ -59,3 +59,15 @@ pub fn find(record: &Path, body: &Object, session: &Session<'_>) -> Result<(), P
     }
     Ok(())
 }
+
+/// Fetches the files of a pending record from the node, and puts them beside it.
+pub fn fetch(record: &Path, body: &Object, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<(), Problem> {
+    for file in named(body).iter().filter(|file| !place(record, file).exists()) {
+        files::make_folder(&folder(record))?;
+        match transfer::fetch(&file.digest.0, &place(record, file), session) {
+            Ok(_) => screen.say(&format!("enclosed   {}", place(record, file).display())),
+            Err(problem) => screen.warn(&[format!("the file {} has not come: {problem}", file.digest)]),
+        }
+    }
+    Ok(())
+}

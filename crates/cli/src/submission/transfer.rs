@@ -185,8 +185,11 @@ pub fn fetch(digest: &Digest, path: &Path, session: &Session<'_>) -> Result<File
     Ok(found)
 }
 
-/// Makes a request for a document; if the node asks for a signature, the reader is found by the key.
-fn ask<T>(session: &Session<'_>, mut call: impl AsyncFnMut(&Client) -> Result<T, ClientError>) -> Result<T, Problem> {
+/// Makes a request; if the node asks for a signature, the reader is found by the key.
+pub fn ask<T>(
+    session: &Session<'_>,
+    mut call: impl AsyncFnMut(&Client) -> Result<T, ClientError>,
+) -> Result<T, Problem> {
     match session.remote.ask(&mut call) {
         Err(problem) if problem.is_refusal("not_signed") => {
             session.remote.name(&reader(session)?);

@@ -4,8 +4,11 @@
 //! and on the verifier's page in one file.
 
 mod files;
+mod guards;
 mod keyboard;
+mod person;
 mod pictures;
+mod work;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -79,7 +82,9 @@ fn the_history_has_its_pages() {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
     let demo = Demo::start(folder.path());
-    let pages = walk(&demo, |_| true);
+    // Under the name of a group stand the same records, blocks and rules once more.
+    let again = ["/groups/fg-dlt/", "/groups/fg-demo/records", "/groups/fg-demo/blocks", "/groups/fg-demo/rules"];
+    let pages = walk(&demo, |path| again.iter().all(|start| !path.starts_with(start)));
     // Nobody is told that the group left something undone.
     let home = &pages["/"].text;
     for words in ["concluded its work on 1 August 2019", "Nothing waits for anybody"] {
@@ -142,7 +147,8 @@ fn chosen(demo: &Demo) -> BTreeSet<String> {
     let every = std::env::var_os("EVERY").is_some();
     let mut kinds = BTreeSet::new();
     let first = walk(demo, |path| !path.contains(".json") && (kinds.insert(kind(path)) || every));
-    first.into_keys().chain(FULL.map(str::to_owned)).collect()
+    // That page leads on to localhost, where `work` looks at it.
+    first.into_keys().filter(|path| path != "/sign-in").chain(FULL.map(str::to_owned)).collect()
 }
 
 /// What pages have in common that are written by one template: an address without what it names. The past has the same.
@@ -151,6 +157,7 @@ fn kind(path: &str) -> String {
         return "the past".to_owned();
     }
     let path = path.split('?').next().unwrap_or_default();
+    let path = path.trim_start_matches("/groups/fg-demo").trim_start_matches("/groups/fg-dlt");
     path.split('/').enumerate().map(|(at, part)| if at == 2 { "…" } else { part }).collect::<Vec<_>>().join("/")
 }
 

@@ -23,8 +23,9 @@ use plenary_vault::vault::{self, Person, Vault};
 
 /// What of a folder holds nothing of the ledger: settings, the file that is locked, the last process, the socket for
 /// orders, what the node has told, and how far it has looked for approvals, which it looks for anew if that is damaged.
+/// Nor do the guests, or the key for attestations, which the node reads when it starts.
 /// Beginnings of documents are none either: their bytes count once all are there.
-const DEAD: [&str; 6] = ["node.toml", "lock", "pid", "admin", "log", "dossiers/looked"];
+const DEAD: [&str; 8] = ["node.toml", "guests", "keys/attest", "lock", "pid", "admin", "log", "dossiers/looked"];
 
 /// Documents that are damaged; all are read alike.
 const DOCUMENTS: usize = 10;
@@ -48,6 +49,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 
 /// Entrusts the node with a vault: it holds something of one person of the ledger, and has erased another.
 fn entrust(home: &Home, [held, erased]: [&Pid; 2]) {
+    fs::remove_dir_all(home.path().join("vault")).unwrap();
     let mut config = Config::read(home.path()).unwrap();
     config.vault.organization = Some(Text(Name::parse("tsb").unwrap()));
     home.write(&home.path().join(FILE_NAME), config.to_toml().as_bytes()).unwrap();

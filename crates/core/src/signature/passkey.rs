@@ -86,7 +86,7 @@ impl Passkey {
     }
 
     /// The one spelling of what a browser has signed at `origin`, taken to be by this key; nothing is verified.
-    pub fn armour(&self, assertion: &Assertion, origin: &str, namespace: &str) -> Option<String> {
+    pub(super) fn armour(&self, assertion: &Assertion, origin: &str, namespace: &str) -> Option<String> {
         let signature = Signature::from_der(&assertion.signature).ok()?;
         let signed = PasskeySignature {
             key: self.clone(),

@@ -3,7 +3,7 @@
 use askama::Template;
 use plenary_rpc::answer::{Contribution, Page, RecordLine};
 
-use crate::page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format};
+use crate::page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, offer};
 
 #[derive(Template)]
 #[template(path = "contribution.html")]
@@ -25,7 +25,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let versions = versions(&first.items, request)?;
     let findings = first.items.into_iter().next().map(|line| line.findings).unwrap_or_default();
     let page = ContributionPage {
-        layout: request.layout(id),
+        layout: request.layout(id).offering(offer::of_contribution(request, &contribution)),
         sources: request.names()?.links(&contribution.sources, &request.paths),
         findings: findings.into_iter().map(Finding::from).collect(),
         versions,

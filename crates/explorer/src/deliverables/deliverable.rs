@@ -14,7 +14,7 @@ use crate::{
         position::Positions,
         speaker::{Speaker, Speakers},
     },
-    page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format},
+    page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format, offer},
 };
 
 #[derive(Template)]
@@ -57,7 +57,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let call = lifecycle.deliverable.call.as_ref();
     let positions = call.map(|call| Positions::read(request, &lifecycle, call, &speakers)).transpose()?;
     let page = DeliverablePage {
-        layout: request.layout(id),
+        layout: request.layout(id).offering(offer::of_deliverable(request, &lifecycle.deliverable)),
         state: state(&lifecycle, &request.today()),
         summary: summary(&lifecycle),
         editors: editors(request, id, &speakers)?,

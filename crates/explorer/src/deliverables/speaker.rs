@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use plenary_rpc::answer::Participant;
 
-use crate::page::{Link, Names, PageError, PageRequest, format};
+use crate::page::{Link, Names, PageError, PageRequest};
 
 /// A participant or an organisation that takes a position.
 #[derive(Clone, Debug)]
@@ -40,7 +40,7 @@ impl<'a> Speakers<'a> {
             None => Speaker { who: organization(by), organization: None },
             Some(participant) => Speaker {
                 who: Link {
-                    label: format!("participant {}", format::short(by)),
+                    label: format!("participant {}", self.request.paths.person(by)),
                     path: self.request.paths.to("participants", by),
                 },
                 organization: participant.organization.as_deref().map(organization),

@@ -20,6 +20,8 @@ pub(crate) struct Pending {
     pub(crate) summary: String,
     /// Who can settle it.
     pub(crate) who: String,
+    /// The act that settles it, and what is filled in of its form.
+    pub(crate) act: (RecordType, String),
 }
 
 /// All that is pending in the group at the time of the latest block, `now`.
@@ -48,6 +50,7 @@ pub(crate) fn all(work: &Work, paths: &Paths, now: Time) -> Vec<Pending> {
                 format::day(&lifetime.last)
             ),
             who: signers(RecordType::GROUP_CONCLUDE),
+            act: (RecordType::GROUP_CONCLUDE, String::new()),
         });
     }
     pending
@@ -69,6 +72,7 @@ fn of_deliverable(deliverable: &Deliverable, paths: &Paths, now: Time) -> Vec<Pe
             what: what(&objection.id),
             summary: format!("a {} objection, {answered}", format::plain(&objection.issue)),
             who: signers(RecordType::OBJECTION_DISPOSE),
+            act: (RecordType::OBJECTION_DISPOSE, format!("objection={}", objection.id)),
         });
     }
     for challenge in deliverable.challenges.iter().filter(|challenge| challenge.result.is_none()) {
@@ -77,16 +81,25 @@ fn of_deliverable(deliverable: &Deliverable, paths: &Paths, now: Time) -> Vec<Pe
             what: what(&challenge.id),
             summary: format!("the determination is challenged: {}", format::plain(&challenge.ground)),
             who: format!("the {who}"),
+            act: (RecordType::CHALLENGE_ANSWER, format!("challenge={}", challenge.id)),
         });
     }
-    if let Some((summary, record_type)) = deliverable.call.as_ref().and_then(|call| of_call(call, now)) {
-        pending.push(Pending { what: what(&deliverable.id), summary, who: signers(record_type) });
+    if let Some(call) = &deliverable.call
+        && let Some((summary, record_type)) = of_call(call, now)
+    {
+        pending.push(Pending {
+            what: what(&deliverable.id),
+            summary,
+            who: signers(record_type),
+            act: (record_type, format!("call={}", call.id)),
+        });
     }
     if deliverable.standing == "approved" {
         pending.push(Pending {
             what: what(&deliverable.id),
             summary: "agreed by the group, and not sent to the parent group yet".into(),
             who: signers(RecordType::TRANSMIT),
+            act: (RecordType::TRANSMIT, format!("deliverables={}", deliverable.id)),
         });
     }
     pending
@@ -111,7 +124,12 @@ fn of_contribution(contribution: &Contribution, paths: &Paths) -> Option<Pending
         _ => return None,
     };
     let what = Link { label: contribution.id.clone(), path: paths.to("contributions", &contribution.id) };
-    Some(Pending { what, summary: summary.into(), who: signers(record_type) })
+    Some(Pending {
+        what,
+        summary: summary.into(),
+        who: signers(record_type),
+        act: (record_type, format!("contribution={}", contribution.id)),
+    })
 }
 
 fn of_meeting(meeting: &Meeting, paths: &Paths) -> Option<Pending> {
@@ -122,7 +140,12 @@ fn of_meeting(meeting: &Meeting, paths: &Paths) -> Option<Pending> {
         Some(_) => return None,
     };
     let what = Link { label: format!("Meeting {}", meeting.id), path: paths.to("meetings", &meeting.id) };
-    Some(Pending { what, summary: summary.into(), who: signers(record_type) })
+    Some(Pending {
+        what,
+        summary: summary.into(),
+        who: signers(record_type),
+        act: (record_type, format!("meeting={}", meeting.id)),
+    })
 }
 
 fn of_action(action: &Action, paths: &Paths, today: &str) -> Option<Pending> {
@@ -133,6 +156,7 @@ fn of_action(action: &Action, paths: &Paths, today: &str) -> Option<Pending> {
         what: Link { label: action.id.clone(), path },
         summary: format!("{}: was due on {}", action.title, format::day(&action.due)),
         who: who.unwrap_or_else(|| "a participant".into()),
+        act: (RecordType::ACTION_CLOSE, format!("action={}", action.id)),
     })
 }
 
@@ -145,7 +169,11 @@ fn of_liaison(liaison: &Liaison, paths: &Paths) -> Option<Pending> {
         }
         _ => return None,
     };
-    let subject = format!("{}/liaison/{}", liaison.group, liaison.id);
-    let what = Link { label: liaison.id.clone(), path: paths.with("records", "subject", subject) };
-    Some(Pending { what, summary: summary.into(), who: signers(record_type) })
+    let what = Link { label: liaison.id.clone(), path: paths.to("liaisons", &liaison.id) };
+    Some(Pending {
+        what,
+        summary: summary.into(),
+        who: signers(record_type),
+        act: (record_type, format!("liaison={0}&reply_to={0}", liaison.id)),
+    })
 }

@@ -10,7 +10,7 @@ use plenary_rpc::answer::{
 use crate::{
     contributions::ContributionRow,
     meetings::schedule::Schedule,
-    page::{Finding, Layout, Link, Names, PageError, PageRequest, RecordRow, filters, format, request::params},
+    page::{Finding, Layout, Link, Names, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
 };
 
 #[derive(Template)]
@@ -48,7 +48,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let findings = |notice: &Record| notice.line.findings.iter().cloned().map(Finding::from).collect();
     let is_of_it = |other: &Option<String>| other.as_deref() == Some(id);
     let page = MeetingPage {
-        layout: request.layout(&format!("Meeting {id}")),
+        layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
         findings: notice.as_ref().map(findings).unwrap_or_default(),
         contributions: ContributionRow::all(contributions.items, &names, request),
@@ -74,7 +74,7 @@ fn present(request: &PageRequest<'_>, id: &str, names: &Names) -> Result<Vec<Pre
     for registrant in registrants {
         let organization = of.get(registrant.participant.as_str()).copied().flatten();
         let link = Link {
-            label: format::short(&registrant.participant).to_owned(),
+            label: request.paths.person(&registrant.participant),
             path: request.paths.to("participants", &registrant.participant),
         };
         groups.entry(organization).or_default().push((link, format::plain(&registrant.mode)));

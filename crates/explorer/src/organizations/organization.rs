@@ -8,7 +8,7 @@ use plenary_rpc::{
 
 use crate::{
     contributions::ContributionRow,
-    page::{Layout, Link, PageError, PageRequest, RecordRow, filters, format, request::params},
+    page::{Layout, Link, PageError, PageRequest, RecordRow, filters, request::params},
 };
 
 #[derive(Template)]
@@ -33,7 +33,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let validators: Validators = request.ask("validator_list", &Params::new())?;
     let is_of_it = |participant: &Participant| participant.organization.as_deref() == Some(id);
     let person = |participant: Participant| Link {
-        label: format::short(&participant.id).to_owned(),
+        label: request.paths.person(&participant.id),
         path: request.paths.to("participants", &participant.id),
     };
     let is_from_it = |contribution: &Contribution| contribution.sources.iter().any(|source| source == id);

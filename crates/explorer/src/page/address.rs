@@ -4,10 +4,12 @@
 //! `/groups/fg-ai/meetings/1`. `.json` at its end asks for the answer of the method that
 //! the page reads, `?as_of=` for the page as it was after a block.
 
-use std::fmt::Display;
+use std::{fmt::Display, sync::Arc};
 
 use axum::{extract, http::Uri};
 use serde::Deserialize;
+
+use crate::page::{Visitor, format};
 
 /// In which form an answer is asked for.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -56,6 +58,10 @@ pub(crate) struct Address {
     pub(crate) query: Query,
     /// What stands before the page's name where people reach this node, such as `http://localhost:8645`, if that is known.
     pub(crate) origin: Option<String>,
+    /// Who asks, if they have signed in.
+    pub(crate) visitor: Option<Arc<Visitor>>,
+    /// Where people can sign in, as whom a guest can first: nobody, outside a demonstration.
+    pub(crate) entrance: Option<Option<String>>,
 }
 
 impl Address {
@@ -73,7 +79,16 @@ impl Address {
             group = parts.pop();
             parts = rest;
         }
-        Some(Self { group, parts, form, parameters, query: Query::of(uri), origin: None })
+        Some(Self {
+            group,
+            parts,
+            form,
+            parameters,
+            query: Query::of(uri),
+            origin: None,
+            visitor: None,
+            entrance: None,
+        })
     }
 
     /// The parts, to be matched.
@@ -83,7 +98,7 @@ impl Address {
 
     /// How addresses are written on this page.
     pub(crate) fn paths(&self) -> Paths {
-        Paths { group: self.group.clone(), as_of: self.parameters.as_of }
+        Paths { group: self.group.clone(), as_of: self.parameters.as_of, visitor: self.visitor.clone(), usual: None }
     }
 }
 
@@ -115,9 +130,19 @@ impl Query {
 pub(crate) struct Paths {
     group: Option<String>,
     as_of: Option<u64>,
+    /// For whom they are written.
+    pub(crate) visitor: Option<Arc<Visitor>>,
+    /// The group that is meant where the address names none.
+    pub(crate) usual: Option<String>,
 }
 
 impl Paths {
+    /// A participant's name for who may see it, and the beginning of the pseudonym for everybody else.
+    pub(crate) fn person(&self, pid: &str) -> String {
+        let name = || self.visitor.as_ref()?.name(self.group.as_ref().or(self.usual.as_ref())?, pid);
+        name().unwrap_or_else(|| format::short(pid).to_owned())
+    }
+
     /// The address of a page by its name, such as `meetings`; empty for the first page.
     pub(crate) fn page(&self, name: &str) -> String {
         let group = self.group.as_ref().map(|group| format!("/groups/{group}")).unwrap_or_default();

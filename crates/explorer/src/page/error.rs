@@ -2,6 +2,7 @@
 
 use axum::http::StatusCode;
 use plenary_core::ArchiveError;
+use plenary_input::error::InputError;
 use plenary_rpc::{fault::Fault, view::ViewError};
 use thiserror::Error;
 
@@ -40,6 +41,12 @@ pub(crate) enum PageError {
     /// Too many pages are asked for at once.
     #[error("The node is busy with other pages.")]
     Busy,
+    /// A form comes from another site, or from a session that has ended.
+    #[error("This form was not sent from a page on which you are signed in.")]
+    Foreign,
+    /// What was sent cannot be done.
+    #[error("{}.", capital(&.0.what))]
+    Refused(#[from] InputError),
 }
 
 impl PageError {
@@ -51,6 +58,8 @@ impl PageError {
             Self::TooLong | Self::Underivable => StatusCode::NOT_IMPLEMENTED,
             Self::Address => StatusCode::BAD_REQUEST,
             Self::Template(_) | Self::Archive(_) => StatusCode::INTERNAL_SERVER_ERROR,
+            Self::Foreign => StatusCode::FORBIDDEN,
+            Self::Refused(_) => StatusCode::UNPROCESSABLE_ENTITY,
             Self::Busy => StatusCode::SERVICE_UNAVAILABLE,
             Self::Fault(fault) => match fault.code {
                 -32_001 => StatusCode::NOT_FOUND,
@@ -62,8 +71,12 @@ impl PageError {
     }
 
     /// What to do.
-    pub(crate) fn remedy(&self) -> &'static str {
+    pub(crate) fn remedy(&self) -> String {
+        if let Self::Refused(error) = self {
+            return format!("{}.", capital(&error.remedy));
+        }
         match self.status() {
+            StatusCode::FORBIDDEN => "Nothing was done. Sign in, and open the form again.",
             StatusCode::NOT_FOUND => "Look for it in the lists above, or check the address for a letter too many.",
             StatusCode::BAD_REQUEST => "Go back and follow a link of the page, rather than an address typed by hand.",
             StatusCode::NOT_IMPLEMENTED => {
@@ -72,6 +85,7 @@ impl PageError {
             StatusCode::SERVICE_UNAVAILABLE => "Reload the page in some seconds, or ask another node.",
             _ => "This is a defect of the node: ask another node, and tell this one's operator.",
         }
+        .to_owned()
     }
 }
 
@@ -85,4 +99,9 @@ impl From<ViewError> for PageError {
     fn from(error: ViewError) -> Self {
         Self::Fault(error.into())
     }
+}
+
+/// What the node has refused, for the person who can mend it.
+pub(crate) fn told(fault: Fault) -> InputError {
+    InputError::new(fault.data.message, fault.data.remedy)
 }

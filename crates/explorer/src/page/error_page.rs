@@ -9,7 +9,7 @@ use crate::page::{Address, Layout, PageError};
 struct Failure {
     layout: Layout,
     message: String,
-    remedy: &'static str,
+    remedy: String,
     rule: Option<String>,
 }
 
@@ -25,6 +25,8 @@ pub(crate) fn page(address: Option<&Address>, error: &PageError) -> Result<Strin
         | PageError::Underivable
         | PageError::Template(_)
         | PageError::Archive(_)
+        | PageError::Foreign
+        | PageError::Refused(_)
         | PageError::Busy => None,
     };
     let layout = Layout::bare(address, "No page");

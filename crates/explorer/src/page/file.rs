@@ -5,6 +5,9 @@ use plenary_procedure::values::{Document, document};
 
 use crate::page::{PageError, PageRequest};
 
+/// The longest text that a page shows in place.
+const SHOWN_BYTES_MAX: usize = 8 << 10;
+
 /// A file, known by its fingerprint.
 pub(crate) struct File {
     /// Its name, if it has one.
@@ -15,19 +18,26 @@ pub(crate) struct File {
     pub(crate) size: String,
     /// SHA-256 of its bytes.
     pub(crate) digest: String,
-    /// Where everybody gets it from this node; none if it is not here, or not for everybody.
+    /// Where the visitor gets it from this node; none if it is not here, or not for them.
     pub(crate) path: Option<String>,
+    /// What it says, if it is a short text and the visitor has signed in.
+    pub(crate) text: Option<String>,
 }
 
 impl File {
     /// The file as a record names it.
     pub(crate) fn of(document: &Document, request: &PageRequest<'_>) -> Result<Self, PageError> {
-        let is_offered = request.offers(&document.digest.0)?;
+        let (digest, visitor) = (&document.digest.0, request.address.visitor.as_ref());
+        let is_offered = request.offers(digest)?
+            || visitor.is_some_and(|it| it.workplace.documents.size_for(it.member(), digest).is_some());
+        let reader = visitor.filter(|_| document.media_type.0.as_str() == "text/plain");
+        let bytes = reader.and_then(|it| it.workplace.documents.read_for(it.member(), digest, SHOWN_BYTES_MAX));
         Ok(Self {
             name: document.name.as_ref().map_or_else(|| "File without a name".to_owned(), ToString::to_string),
             media_type: document.media_type.to_string(),
             size: size(document.bytes),
             digest: document.digest.to_string(),
+            text: bytes.and_then(|bytes| String::from_utf8(bytes).ok()),
             path: is_offered.then(|| format!("/documents/{}", document.digest)),
         })
     }

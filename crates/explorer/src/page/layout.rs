@@ -10,7 +10,7 @@ use plenary_rpc::{
 
 use crate::{
     limits,
-    page::{Address, Paths, Query, format},
+    page::{Address, Link, Paths, Query, format},
 };
 
 /// The pages that every page leads to, and what they are called there.
@@ -27,7 +27,17 @@ pub(crate) const PAGES: &[(&str, &str)] = &[
 ];
 
 /// Those that show a group, and nothing where none is meant.
-pub(crate) const OF_GROUP: [&str; 5] = ["group", "meetings", "contributions", "deliverables", "participants"];
+pub(crate) const OF_GROUP: [&str; 9] = [
+    "group",
+    "decisions",
+    "actions",
+    "liaisons",
+    "proposals",
+    "meetings",
+    "contributions",
+    "deliverables",
+    "participants",
+];
 
 /// The layout of a page.
 pub(crate) struct Layout {
@@ -51,7 +61,13 @@ pub(crate) struct Layout {
     pub(crate) is_past: bool,
     /// Whether the address names one of several groups.
     pub(crate) is_named: bool,
-    paths: Paths,
+    /// What the visitor can do here.
+    pub(crate) offers: Vec<Link>,
+    /// Whether people can sign in, and as which guest.
+    pub(crate) entrance: Option<Option<String>>,
+    /// Whether the page is one person's, and has neither a past nor a form for programs.
+    pub(crate) is_personal: bool,
+    pub(crate) paths: Paths,
 }
 
 /// The group in the head of a page.
@@ -86,8 +102,32 @@ impl Layout {
                 .is_some_and(|find| !find.trim().is_empty()),
             is_past: false,
             is_named: address.is_some_and(|address| address.group.is_some()),
+            offers: Vec::new(),
+            entrance: address.and_then(|address| address.entrance.clone()),
+            is_personal: false,
             paths: address.map(Address::paths).unwrap_or_default(),
         }
+    }
+
+    /// The same with what the visitor can do here.
+    pub(crate) fn offering(self, offers: Vec<Link>) -> Self {
+        Self { offers, ..self }
+    }
+
+    /// The same for a page that is one person's.
+    pub(crate) fn personal(self) -> Self {
+        Self { is_personal: true, ..self }
+    }
+
+    /// The visitor's own page, if they have signed in.
+    pub(crate) fn my_work(&self) -> Option<String> {
+        let (group, now) = (&self.paths.visitor.as_ref()?.member().group, self.paths.at(None));
+        Some(group.as_ref().map_or_else(|| now.page("me"), |group| now.of(group.as_str(), None).page("me")))
+    }
+
+    /// What each form of a session sends along.
+    pub(crate) fn token(&self) -> &str {
+        self.paths.visitor.as_ref().map_or("", |visitor| &visitor.session.token)
     }
 
     /// The pages that this one leads to.
@@ -131,7 +171,7 @@ impl Layout {
     pub(crate) fn permalink(&self) -> Option<String> {
         let head = self.node.as_ref().map(|node| &node.head)?;
         let is_short = limits::can_derive(Height::new(head.height.0)?, head.log.size.0);
-        is_short.then(|| self.query.at(self.paths.at(Some(head.height.0)).page(&self.name)))
+        (is_short && !self.is_personal).then(|| self.query.at(self.paths.at(Some(head.height.0)).page(&self.name)))
     }
 
     /// This page as of the latest block, with a list at its beginning.
@@ -144,7 +184,7 @@ impl Layout {
         let name = if self.name.is_empty() { "index" } else { &self.name };
         let is_list = !name.contains('/');
         let query = if is_list { self.query.clone() } else { self.query.going_on(None) };
-        (!self.is_search).then(|| query.at(self.paths.page(&format!("{name}.json"))))
+        (!self.is_search && !self.is_personal).then(|| query.at(self.paths.page(&format!("{name}.json"))))
     }
 
     /// The first sentence of the ledger's notice.

@@ -31,11 +31,14 @@ pub(crate) fn to_subject(subject: &str, paths: &Paths, own: Option<&str>) -> Lin
         ["meeting", label, ..] => to(format!("meeting {label}"), "meetings", label),
         ["contribution", number, ..] => to((*number).to_owned(), "contributions", number),
         ["deliverable", number, ..] => to((*number).to_owned(), "deliverables", number),
+        [kind @ ("decision" | "action" | "liaison" | "proposal"), number] => {
+            to((*number).to_owned(), &format!("{kind}s"), number)
+        }
         ["call", number, ..] => {
             let deliverable = number.rsplit_once("-C").map_or(*number, |(deliverable, _)| deliverable);
             to(deliverable.to_owned(), "deliverables", deliverable)
         }
-        ["participant", pid, ..] => to(format!("participant {}", format::short(pid)), "participants", pid),
+        ["participant", pid, ..] => to(format!("participant {}", paths.person(pid)), "participants", pid),
         _ => records(subject, &paths),
     }
 }
@@ -52,7 +55,7 @@ pub(crate) fn to_signer(role: &str, who: &str, paths: &Paths) -> Link {
     match role {
         "validator" => Link { label: format!("validator {who}"), path: paths.page("network") },
         _ if is_pid => Link {
-            label: format!("{} {}", format::plain(role), format::short(who)),
+            label: format!("{} {}", format::plain(role), paths.person(who)),
             path: paths.to("participants", who),
         },
         _ => Link { label: format!("{} {who}", format::plain(role)), path: paths.to("organisations", who) },

@@ -5,7 +5,8 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
-use plenary_core::Digest;
+use plenary_core::{Digest, Moment};
+use plenary_input::timezone;
 use plenary_rpc::{
     answer::{Block, Group, Named, NodeStatus, Organization, Page, Record, RecordLine},
     json::Hash,
@@ -17,7 +18,7 @@ use serde_json::{Value, value::RawValue};
 
 use crate::{
     limits,
-    page::{Address, Heading, Layout, Link, PageError, Paths, RecordRow},
+    page::{Address, Heading, Layout, Link, PageError, Paths, RecordRow, format, offices::Offices, wording},
     tally::Tally,
 };
 
@@ -31,6 +32,8 @@ pub(crate) struct PageRequest<'a> {
     pub(crate) group: Option<Group>,
     /// The node, and the ledger's end.
     pub(crate) node: NodeStatus,
+    /// In which capacities the visitor signs.
+    pub(crate) offices: Offices,
     reader: Reader<'a>,
     signers: Vec<String>,
     tally: &'a Mutex<Tally>,
@@ -93,13 +96,34 @@ impl<'a> PageRequest<'a> {
             }
             Err(fault) => return Err(fault.into()),
         };
-        Ok(Self { address, paths: address.paths(), group, node, reader, signers: block.signers, tally })
+        let mut paths = address.paths();
+        paths.usual = group.as_ref().map(|group| group.id.clone());
+        let mut request =
+            Self { address, paths, group, node, offices: Offices::default(), reader, signers: block.signers, tally };
+        if let (Some(visitor), None) = (&address.visitor, address.parameters.as_of) {
+            let roles =
+                request.group.as_ref().map(|_| request.walk("group_listRoles", request.of_group())).transpose()?;
+            request.offices =
+                Offices::of(visitor, request.group.as_ref(), roles.map(|roles| roles.items).unwrap_or_default());
+        }
+        Ok(request)
+    }
+
+    /// A moment on the clocks of the group, to the second.
+    pub(crate) fn local(&self, moment: Moment) -> String {
+        let (zone, utc) = (self.group.as_ref().map_or("UTC", |group| &group.zone), moment.to_string());
+        let words = |local: String| {
+            Some(format!("{}, {}{} ({zone})", format::day(&local), local.get(11..16)?, utc.get(16..19)?))
+        };
+        timezone::local(zone, moment).and_then(words).unwrap_or_else(|| format::second(&utc))
     }
 
     /// The layout of the page.
     pub(crate) fn layout(&self, title: &str) -> Layout {
         let mut layout = Layout::bare(Some(self.address), title);
         layout.group = self.group.as_ref().map(Heading::from);
+        layout.paths = self.paths.clone();
+        layout.offers = self.offices.links(&self.paths, wording::of_list(&layout.name), "");
         layout.node = Some(self.node.clone());
         layout.signers.clone_from(&self.signers);
         layout.is_past = self.address.parameters.as_of.is_some();

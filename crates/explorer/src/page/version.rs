@@ -7,7 +7,7 @@ use plenary_rpc::{
 };
 use serde_json::Value;
 
-use crate::page::{File, Link, PageError, PageRequest};
+use crate::page::{File, Link, PageError, PageRequest, link};
 
 /// A version.
 pub(crate) struct Version {
@@ -36,6 +36,12 @@ impl Version {
             files: document::named(&record.body).iter().map(|it| File::of(it, request)).collect::<Result<_, _>>()?,
             taken: taken.iter().map(|number| link(number.to_string())).collect(),
         })
+    }
+
+    /// The files of any record, called after who signed it.
+    pub(crate) fn by_source(record: &Record, request: &PageRequest<'_>) -> Result<Self, PageError> {
+        let signers = record.line.signers.iter().map(|it| link::to_signer(&it.role, &it.who, &request.paths).label);
+        Self::of(format!("From {}", signers.collect::<Vec<_>>().join(" and ")), record, request)
     }
 
     /// The name of its receipt, below the pages of records.

@@ -5,7 +5,7 @@ use plenary_rpc::answer::{Contribution, Page, Participant, RecordLine, Role};
 
 use crate::{
     contributions::ContributionRow,
-    page::{Layout, Link, PageError, PageRequest, RecordRow, filters, format, request::params},
+    page::{Layout, Link, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
 };
 
 #[derive(Template)]
@@ -29,7 +29,9 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let is_own = |contribution: &Contribution| contribution.author.as_deref() == Some(id);
     let contributions = request.all::<Contribution>()?.items.into_iter().filter(is_own).collect();
     let page = ParticipantPage {
-        layout: request.layout(&format!("Participant {}", format::short(id))),
+        layout: request
+            .layout(&format!("Participant {}", request.paths.person(id)))
+            .offering(offer::of_participant(request, id)),
         organization: participant.organization.as_ref().map(|id| names.link(id, &request.paths)),
         roles: roles(request, id)?,
         contributions: ContributionRow::all(contributions, &names, request),

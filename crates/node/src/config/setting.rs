@@ -52,8 +52,10 @@ settings! {
     "web.proxy" Machine like "127.0.0.1";
     /// Calls per second that one client address may make; a page counts as ten, and so may a call that takes long.
     "web.calls_per_second" Number = "200";
-    /// Who may read the ledger here: public, or members, who sign each request, as browsers cannot.
+    /// Who may read the ledger here: public, or members, who sign each request or sign in.
     "web.readers" Readers = "public";
+    /// The group that is meant where the ledger has several and none is named.
+    "web.group" Name like "fg-dlt";
     /// Where this node listens for the others.
     "net.listen" Address = "0.0.0.0:26701";
     /// Where this node reaches the others, by their names on the ledger.
@@ -74,6 +76,8 @@ settings! {
     "vault.organization" Name like "tsb";
     /// The vault's folder.
     "vault.folder" Path = "vault";
+    /// To whom pages show its names, as the privacy notice says: restricted to secretariat and parent group, or members.
+    "vault.readers" Entitled = "restricted";
 }
 
 /// The default of a setting.
@@ -111,6 +115,8 @@ pub enum Kind {
     LogForm,
     /// Who may read something.
     Readers,
+    /// Who may read what is never public.
+    Entitled,
     /// A part of something, in percent.
     Percent,
 }
@@ -178,6 +184,7 @@ impl Kind {
             Self::Path => "a path",
             Self::LogForm => "text or json",
             Self::Readers => "public or members",
+            Self::Entitled => "restricted or members",
             Self::Percent => "a whole number from 0 to 100",
         }
     }
@@ -192,6 +199,7 @@ impl Kind {
             | Self::Machine
             | Self::Path
             | Self::LogForm
+            | Self::Entitled
             | Self::Readers => Value::String(text.to_owned()),
             Self::Number | Self::Percent => Value::Integer(text.parse().ok()?),
             Self::Addresses => {
@@ -214,6 +222,7 @@ impl Kind {
             Self::Site => value.as_str().is_some_and(|text| public_host(text).is_ok()),
             Self::LogForm => value.as_str().is_some_and(|text| ["text", "json"].contains(&text)),
             Self::Readers => value.as_str().is_some_and(|text| ["public", "members"].contains(&text)),
+            Self::Entitled => value.as_str().is_some_and(|text| ["restricted", "members"].contains(&text)),
             Self::Percent => value.as_integer().is_some_and(|number| (0..=100).contains(&number)),
             Self::Name => value.as_str().is_some_and(|text| Name::parse(text).is_some()),
             Self::Number => value.as_integer().is_some_and(|number| u32::try_from(number).is_ok()),

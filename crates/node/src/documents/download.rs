@@ -158,7 +158,7 @@ pub(crate) async fn find_holders(documents: &Documents, exchange: &DocumentExcha
 }
 
 /// The other validators that are connected.
-fn peers(documents: &Documents) -> Vec<PeerName> {
+pub(crate) fn peers(documents: &Documents) -> Vec<PeerName> {
     let (status, schedule) = (documents.shared.status.get(), documents.shared.schedule());
     let is_there = |peer: &PeerName| status.peers.get(peer).is_some_and(|seen| seen.since.is_some());
     schedule.current.seats.iter().map(|seat| seat.peer).filter(is_there).collect()

@@ -50,6 +50,10 @@ pub(crate) enum DocumentRequest {
         /// The first byte.
         from: u64,
     },
+    /// Which records are pending, and how far has each come? Only a node that says that it has some knows this question.
+    ListPending,
+    /// What is kept of this pending record?
+    ReadPending(Digest),
 }
 
 impl DocumentRequest {
@@ -149,8 +153,22 @@ impl DocumentExchange {
                     .flatten()
                     .unwrap_or_default()
             }
-            DocumentRequest::Read { .. } => Vec::new(),
+            DocumentRequest::ListPending if self.has_seat(peer) => self.pending_list(),
+            DocumentRequest::ReadPending(id) if self.has_seat(peer) => {
+                self.documents.pending.text(id).unwrap_or_default().into_bytes()
+            }
+            DocumentRequest::Read { .. } | DocumentRequest::ListPending | DocumentRequest::ReadPending(_) => Vec::new(),
         }
+    }
+
+    /// The pending records that are here: the id of each, and a byte for how far it has come.
+    pub(crate) fn pending_list(&self) -> Vec<u8> {
+        let progress = self.documents.pending.progress(&*self.view).unwrap_or_default();
+        progress.iter().flat_map(|(id, progress)| id.as_bytes().iter().chain([progress]).copied()).collect()
+    }
+
+    fn has_seat(&self, peer: PeerName) -> bool {
+        self.documents.shared.schedule().current.seats.iter().any(|seat| seat.peer == peer)
     }
 
     /// Validators keep the documents for the group, but for lists with names; a node without a seat gets what everybody may read.
@@ -166,7 +184,10 @@ impl DocumentExchange {
         // What no record names here yet may be such a list.
         let Ok(named) = self.documents.naming(digest, 0, MENTIONS_MAX) else { return false };
         let readable = Readable::find(&*self.view, digest, &named, self.documents.default_readers);
-        let Ok(Some(readable)) = readable else { return false };
+        let Ok(Some(readable)) = readable else {
+            let is_enclosed = || self.documents.pending.documents().iter().any(|document| document.digest.0 == *digest);
+            return seat.is_some() && named.is_empty() && is_enclosed();
+        };
         match (seat, readable.keepers(&*self.view)) {
             (Some(seat), Ok(keepers)) => keepers.is_none_or(|keepers| keepers.contains(&seat.validator.organization)),
             (None, _) | (_, Err(_)) => readable.visibility == Visibility::Public,

@@ -191,8 +191,24 @@ impl DocumentMaintenance {
                 documents.add_usage(owner, bytes);
             }
         }
+        self.want_enclosed(&view).map_err(unreadable)?;
         self.sweep_on(&view, may_attest.then_some(&mut pending))?;
         Ok(pending.into_values().take(ATTESTATIONS_MAX).collect())
+    }
+
+    /// Looks for the files of pending records, which their next signers may want to read here.
+    fn want_enclosed(&mut self, view: &View<'_>) -> Result<(), StoreError> {
+        let shelf = &self.documents.shelf;
+        for document in self.documents.pending.documents() {
+            let (digest, bytes) = (document.digest.0, document.bytes);
+            let is_missing = shelf.size(&digest).is_none() && bytes <= shelf.limits().document;
+            let has_room = self.wanted.len() < ASKED_MAX && self.wanted.iter().all(|wanted| wanted.digest != digest);
+            if is_missing && has_room && view.mentions(&digest, 1)?.is_empty() {
+                // The next look finds it again.
+                self.wanted.push_back(Wanted { digest, bytes, tries: TRIES_MAX });
+            }
+        }
+        Ok(())
     }
 
     /// Goes on to the next part of all documents.
@@ -310,9 +326,14 @@ impl DocumentMaintenance {
         let clock = self.documents.shared.store.ledger().genesis().clock;
         let Some(oldest) = unnamed_since(clock, clock::now(), view.head().time) else { return Ok(()) };
         let shelf = &self.documents.shelf;
+        let enclosed: BTreeSet<Digest> = self.documents.pending.documents().iter().map(|it| it.digest.0).collect();
         for kept in shelf.kept().map_err(|error| error.to_string())? {
             let is_named = !view.mentions(&kept.digest, 1).map_err(|error| error.to_string())?.is_empty();
-            if !is_named && kept.since < oldest && !self.documents.is_awaited(&kept.digest) {
+            if !is_named
+                && !enclosed.contains(&kept.digest)
+                && kept.since < oldest
+                && !self.documents.is_awaited(&kept.digest)
+            {
                 shelf.destroy(&kept.digest).map_err(|error| error.to_string())?;
                 info!(document = %kept.digest, "a document that no record names was forgotten");
             }

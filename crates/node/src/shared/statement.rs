@@ -23,6 +23,9 @@ pub(crate) struct Heartbeat {
     pub(crate) votes: bool,
     /// What its clock says.
     pub(crate) clock: Text<Moment>,
+    /// The digest of its list of pending records, if it has any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) pending: Option<Text<Digest>>,
 }
 
 /// An edition that a program has.

@@ -7,7 +7,7 @@ use std::{
 };
 
 use plenary_consensus::Participation;
-use plenary_core::{Height, Moment};
+use plenary_core::{Digest, Height, Moment};
 use plenary_net::PeerName;
 use tokio::time::Instant;
 
@@ -93,6 +93,8 @@ pub(crate) enum Trouble {
 /// How the node is, and the others as it knows them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Status {
+    /// The digest of the list of pending records, if there are any.
+    pub(crate) pending: Option<Digest>,
     /// The last height that others have decided and this node has not, and since
     /// when it is behind. So many others say so that one of them is correct, and no liar can set it.
     pub(crate) behind: Option<(Height, Moment)>,

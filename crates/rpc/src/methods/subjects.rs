@@ -41,9 +41,9 @@ fn only_group(view: &dyn View) -> Result<Name, Fault> {
     match (names.next(), names.next()) {
         (Some(name), None) => Ok(name),
         (None, _) => Err(Fault::new(Reason::NO_SUCH_GROUP, "the ledger has no group yet")),
-        (Some(_), Some(_)) => {
-            Err(Fault::new(Reason::MISSING_PARAM, "the ledger has several groups: name the one that is meant"))
-        }
+        (Some(_), Some(_)) => view.usual_group().cloned().ok_or_else(|| {
+            Fault::new(Reason::MISSING_PARAM, "the ledger has several groups: name the one that is meant")
+        }),
     }
 }
 

@@ -25,7 +25,7 @@ use crate::{limits, server::idle::IdleClock};
 
 /// Why a body was not read.
 #[derive(Clone, Copy, Debug, Error)]
-pub(crate) enum BodyError {
+pub enum BodyError {
     /// It has more bytes than this.
     #[error("the body has more than {0} bytes")]
     TooLarge(usize),
@@ -49,7 +49,7 @@ impl BodyError {
 }
 
 /// Reads a body of `limit` bytes at most, for as long as a body may take.
-pub(crate) async fn read(body: Body, limit: usize) -> Result<Bytes, BodyError> {
+pub async fn read(body: Body, limit: usize) -> Result<Bytes, BodyError> {
     match timeout(limits::BODY_TIMEOUT, Limited::new(body, limit).collect()).await {
         Ok(Ok(body)) => Ok(body.to_bytes()),
         Ok(Err(error)) if error.is::<LengthLimitError>() => Err(BodyError::TooLarge(limit)),

@@ -1,4 +1,4 @@
-//! A node that is read by members alone: every request is signed, as `challenge` says.
+//! A node that is read by members alone: every request is signed, as `challenge` says, or is of a session.
 
 use std::{io, sync::Arc};
 
@@ -22,6 +22,7 @@ use crate::{
     methods::Context,
     reason::Reason,
     server::response::{self, refusal, set_header},
+    session::{SIGN_IN, Session},
     view::View,
 };
 
@@ -29,8 +30,7 @@ use crate::{
 const OPEN: &str = "/openrpc.json";
 
 /// What a browser shows of what is for members.
-const NO_BROWSER: &str = "This is for members, who sign each request, and a browser cannot sign.\n\
-                          The program plenary can: plenary --help\n";
+const NO_BROWSER: &str = "This is for members. Sign in at /sign-in, or use the program plenary: plenary --help\n";
 
 struct Authentication {
     context: Context,
@@ -50,7 +50,7 @@ pub fn members_only(router: Router, view: Arc<dyn View>, limit: impl Into<Limit>
 }
 
 async fn admit(State(authentication): State<Arc<Authentication>>, request: Request, next: Next) -> Response {
-    if OPEN == request.uri().path() {
+    if OPEN == request.uri().path() || request.extensions().get::<Session>().is_some() {
         return next.run(request).await;
     }
     let client = client::address(request.extensions());
@@ -88,6 +88,9 @@ pub(crate) fn requester(
     view: &dyn View,
     refuse: Refuse,
 ) -> Result<Requester, Box<Response>> {
+    if let Some(known) = parts.extensions.get::<Requester>() {
+        return Ok(known.clone());
+    }
     let request = RequestLine::of(parts)
         .ok_or_else(|| refuse(StatusCode::BAD_REQUEST, Fault::new(Reason::BAD_PARAM, "the request names no host")))?;
     let authorization = parts.headers.get(header::AUTHORIZATION).map(|value| value.to_str().unwrap_or_default());
@@ -95,7 +98,7 @@ pub(crate) fn requester(
         AuthenticationError::View(error) => refuse(StatusCode::SERVICE_UNAVAILABLE, error.into()),
         AuthenticationError::Unnamed => {
             let mut response = match is_browser(parts) {
-                true => Box::new(response::plain(StatusCode::UNAUTHORIZED, NO_BROWSER.to_owned())),
+                true => Box::new(to_sign_in(parts.uri.path())),
                 false => refusal(StatusCode::UNAUTHORIZED, Fault::new(Reason::NOT_SIGNED, error.to_string())),
             };
             // Without a message, by which clients know that a text to be signed comes with it.
@@ -126,6 +129,13 @@ pub(crate) fn requester(
             Box::new(response)
         }
     })
+}
+
+/// Refuses a browser, and leads it on to where people sign in.
+fn to_sign_in(path: &str) -> Response {
+    let mut response = response::plain(StatusCode::UNAUTHORIZED, NO_BROWSER.to_owned());
+    set_header(response.headers_mut(), header::REFRESH.as_str(), &format!("0; url={SIGN_IN}?next={path}"));
+    response
 }
 
 /// Whether a browser asks, which would rather show a page.

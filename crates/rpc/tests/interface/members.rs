@@ -41,7 +41,7 @@ async fn who_signs_a_request_is_answered_once() {
     assert_eq!(send(&router, request(target, Some(&signed("tsb")))).await.status, 401, "a second time");
     let browser = Request::get("/").header("host", "localhost").header("accept", "text/html,*/*;q=0.8");
     let told = send(&router, browser.body(Body::empty()).unwrap()).await;
-    assert!(told.status == 401 && told.body.as_str().unwrap().contains("a browser cannot sign"), "{}", told.body);
+    assert!(told.status == 401 && told.body.as_str().unwrap().contains("Sign in at /sign-in"), "{}", told.body);
     for (path, status) in [("/openrpc.json", 200), ("/events", 401), ("/rpc/ws", 401)] {
         let get = Request::get(path).header("host", "localhost").body(Body::empty()).unwrap();
         assert_eq!(send(&router, get).await.status, status, "{path}");

@@ -1,4 +1,5 @@
 // ECDSA over P-256 with SHA-256, by the browser's own cryptography or, at an address that offers none, as SEC 1 writes it.
+// @ts-check
 
 import { hex } from './bytes.js';
 import { sha256 } from './hash.js';

@@ -1,4 +1,5 @@
 // A passkey's signature as docs/protocol.md has it: one spelling, a verified person, the key's own host, no frame.
+// @ts-check
 
 import { base64, join, text } from './bytes.js';
 import { sha256 } from './hash.js';

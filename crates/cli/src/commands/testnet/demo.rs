@@ -17,6 +17,7 @@ use tokio::time::{Instant, sleep};
 
 pub mod facts;
 pub mod history;
+pub mod living;
 pub mod synthetic;
 
 use self::{
@@ -71,8 +72,12 @@ pub fn run(args: &DemoArgs, options: &Options, machine: &Machine, screen: &mut S
     let _lock = network.lock()?;
     testnet::note_start(&network, machine, screen);
     let member = |name: &str| network.person(name).map(|key| MemberKey::of(&key));
-    let history = history::write(&Facts::read()?, &People(&member))?;
+    if is_new {
+        living::prepare(&network, machine.now())?;
+    }
+    let mut history = history::write(&Facts::read()?, &People(&member))?;
     let history = if keep_digest(&home, &history, is_new)? {
+        living::add(&network, &mut history)?;
         history
     } else {
         screen.say("  history     as another version played it; after plenary testnet reset this one plays its own");
@@ -120,7 +125,8 @@ async fn tell(network: &Testnet, screen: &mut Screen<'_>) -> Result<(), Problem>
     let (all, reachable) = (status.validators, status.reachable);
     screen.say(&format!("  final       block {height}, all records; {reachable} of {all} validators reachable"));
     screen.say(&format!("  ledger      {ledger}"));
-    screen.say(&format!("  pages       {url}/"));
+    // Browsers make no passkeys for a bare address.
+    screen.say(&format!("  pages       {}/", url.replace("127.0.0.1", "localhost")));
     screen.say(&format!("  JSON-RPC    {url}/rpc         document: {url}/openrpc.json"));
     screen.say(&format!("  documents   {}", documents.display()));
     screen.say(&format!("\n{NOTICE}\n\nin another terminal, with plenary for target/release/plenary:"));
@@ -177,7 +183,7 @@ async fn play(network: &Testnet, history: &History, screen: &mut Screen<'_>) -> 
         }
         ids.extend(planned.label.clone().map(|label| (label, file.id())));
         if done % 25 == 0 || done == total {
-            screen.say(&format!("  replaying   FG DLT's records {done}/{total}"));
+            screen.say(&format!("  replaying   records {done}/{total}"));
         }
     }
     if is_new {
@@ -245,7 +251,8 @@ pub fn signed(
     let mut signers = Vec::new();
     let mut keys = Vec::new();
     for (role, name) in &planned.signers {
-        let key = network.person(name)?;
+        let (name, key) = name.split_once('~').unwrap_or((name, name));
+        let key = network.person(key)?;
         let who = history::who(name, &MemberKey::of(&key)).ok_or(Problem::Defect("a signer has no name"))?;
         let role = Name::parse(role).ok_or(Problem::Defect("a role has no name"))?;
         signers.push(Signer { role, who });
@@ -265,7 +272,7 @@ pub fn signed(
         at: planned.at,
         body,
         expires: planned.at.plus_ms(VALIDITY_MS),
-        group: if record_type.reach() == Reach::Ledger { None } else { Name::parse("fg-dlt") },
+        group: if record_type.reach() == Reach::Ledger { None } else { Name::parse(planned.group) },
         ledger,
         signed: planned.at,
         signers,
@@ -277,7 +284,7 @@ pub fn signed(
 /// Writes down the digest of the history; whether the ledger holds this one, and not another version's.
 fn keep_digest(home: &Path, history: &History, is_new: bool) -> Result<bool, Problem> {
     let mut text = String::new();
-    for PlannedRecord { at, record_type, signers, label: _, body } in &history.records {
+    for PlannedRecord { at, record_type, signers, body, .. } in &history.records {
         text.push_str(&format!("{at} {record_type} {signers:?} {body}\n"));
     }
     let digest = format!("{}\n", Digest::of(text.as_bytes()));

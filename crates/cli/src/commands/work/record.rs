@@ -20,6 +20,8 @@ use crate::{
     text::{plain, quoted},
 };
 
+mod pending;
+
 /// Carries out a verb.
 pub fn run(verb: &RecordVerb, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     match verb {
@@ -28,6 +30,9 @@ pub fn run(verb: &RecordVerb, session: &Session<'_>, screen: &mut Screen<'_>) ->
         RecordVerb::Make { record_type, form } => {
             forms::record::run(values::parse_record_type("the type", record_type)?, form, session, screen)
         }
+        RecordVerb::Deposit { file } => pending::deposit(file, &read(file)?, session, screen),
+        RecordVerb::Collect { out } => pending::collect(out, session, screen),
+        RecordVerb::Recall { file } => pending::recall(&read(file)?, session, screen),
         RecordVerb::Print { file } => print(file, session, screen),
         RecordVerb::Attach { file, signature } => attach(file, signature, session, screen),
     }

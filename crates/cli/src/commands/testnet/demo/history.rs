@@ -23,14 +23,19 @@ use crate::problem::Problem;
 
 mod founding;
 
+/// The id of FG DLT.
+pub const GROUP: &str = "fg-dlt";
+
 /// A record that is to be signed: when, of which type, by whom, saying what.
 #[derive(Clone, Debug)]
 pub struct PlannedRecord {
     /// When it happens and is signed.
     pub at: Moment,
+    /// Its group, if its type has one.
+    pub group: &'static str,
     /// Its type.
     pub record_type: String,
-    /// The roles and people that sign.
+    /// The roles and people that sign; `tsb~vault` is `tsb` with the key `vault`.
     pub signers: Vec<(String, String)>,
     /// The word under which later records name this one.
     pub label: Option<String>,
@@ -123,7 +128,7 @@ fn moment(text: &str) -> Result<Moment, Problem> {
 }
 
 /// The manifest of a text in these documents.
-fn text_of(documents: &[Value]) -> Result<String, Problem> {
+pub(super) fn text_of(documents: &[Value]) -> Result<String, Problem> {
     let read: Result<Vec<Document>, _> = documents.iter().cloned().map(serde_json::from_value).collect();
     let read = read.map_err(|_| Problem::Defect("a document of the demonstration is malformed"))?;
     Ok(Text(manifest(&read)).to_string())
@@ -147,6 +152,7 @@ impl Writer<'_> {
         let signers = signers.iter().map(|(role, who)| ((*role).to_owned(), (*who).to_owned())).collect();
         self.history.records.push(PlannedRecord {
             at,
+            group: GROUP,
             record_type: record_type.to_owned(),
             signers,
             label: None,
@@ -563,5 +569,9 @@ impl Writer<'_> {
 
 /// The id under which `name` signs: an organisation's own name, or a person's pseudonym.
 pub fn who(name: &str, key: &MemberKey) -> Option<Name> {
-    if PEOPLE.iter().any(|(person, ..)| *person == name) { Name::parse(&pid(key)) } else { Name::parse(name) }
+    if name.starts_with("today-") || PEOPLE.iter().any(|(person, ..)| *person == name) {
+        Name::parse(&pid(key))
+    } else {
+        Name::parse(name)
+    }
 }

@@ -1,0 +1,174 @@
+//! The form of an act, and the record that comes of it.
+
+use askama::Template;
+use plenary_core::{Moment, Name, Object, PartialRecord, Record};
+use plenary_input::error::InputError;
+use plenary_procedure::{
+    form,
+    record::{Reach, RecordType},
+    values::Pid,
+};
+use plenary_rpc::answer::Meeting;
+
+use crate::{
+    deliverables::lifecycle::{Lifecycle, text},
+    desk::{
+        completion,
+        control::Filled,
+        field::Field,
+        questions,
+        reading::{DAY_MS, Problems, Reading},
+        review,
+        sent::{Sent, malformed},
+        signers,
+        typed::Typed,
+    },
+    page::{Layout, PageError, PageRequest, Version, Visitor, error::told, filters, wording},
+};
+
+/// How many days a record can be signed, unless its first signer says otherwise.
+pub(super) const DAYS: u64 = 7;
+
+#[derive(Template)]
+#[template(path = "act.html")]
+struct ActPage {
+    layout: Layout,
+    act: RecordType,
+    verb: &'static str,
+    /// Why there is no form for the visitor.
+    obstacle: Option<String>,
+    problems: Problems,
+    controls: Vec<String>,
+    more: Vec<String>,
+    is_more_open: bool,
+    beside: Vec<Version>,
+    limit: u64,
+}
+
+/// The form; or, once it is filled in and the rules take it, the page on which it is signed.
+pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sent: Sent) -> Result<String, PageError> {
+    let (act, mut typed) = (RecordType::parse(word).ok_or(PageError::NoSuchPage)?, sent.typed);
+    let obstacle = if wording::needs_command(act) {
+        Some("This is done on the command line, which prints its form.".to_owned())
+    } else {
+        (!request.offices.may_begin(act)).then(|| format!("This is signed by {}.", form::signers(act)))
+    };
+    let (fields, mut problems) = (questions::of(request, visitor, act), Problems::new());
+    if !sent.is_post {
+        questions::suggest(request, visitor, (act, &fields), &mut typed)?;
+    }
+    let zone = zone(request, act, &typed);
+    // The button that asks for the form again has no namesake among the fields of a body.
+    if sent.is_post && obstacle.is_none() && !typed.has("_again") {
+        let mut reading = Reading { typed: &typed, visitor, zone: &zone, problems };
+        let body = reading.table(&fields, "");
+        problems = reading.problems;
+        match problems.is_empty().then(|| compose(request, visitor, (act, body), &mut typed)) {
+            Some(Ok((record, disclosures))) => {
+                return review::page(request, visitor, &record, Some((&typed, disclosures)));
+            }
+            Some(Err(error @ PageError::Refused(_))) => {
+                drop(problems.insert(String::new(), format!("{error} {}", error.remedy())))
+            }
+            Some(Err(error)) => drop(problems.insert(String::new(), error.to_string())),
+            None => {}
+        }
+    }
+    let filled = Filled { typed: &typed, problems: &problems, zone: &zone };
+    let (usual, more): (Vec<&Field>, Vec<&Field>) = fields.iter().partition(|it| it.is_usual || typed.has(&it.name));
+    let show =
+        |fields: Vec<&Field>| fields.iter().map(|field| filled.show(field, &field.name)).collect::<Result<_, _>>();
+    let verb = wording::verb(act);
+    let page = ActPage {
+        layout: request.layout(&format!("{}{verb}", if problems.is_empty() { "" } else { "Error: " })).personal(),
+        is_more_open: more.iter().any(|field| field.name == typed.one("_again")),
+        controls: show(usual)?,
+        more: show(more)?,
+        beside: beside(request, &typed).unwrap_or_default(),
+        limit: request.node.document_bytes_max.map_or(u64::MAX, |limit| limit.0),
+        act,
+        verb,
+        obstacle,
+        problems,
+    };
+    Ok(page.render()?)
+}
+
+/// The zone of a form's times: the one that it states, that of the meeting which it amends, or the group's.
+fn zone(request: &PageRequest<'_>, act: RecordType, typed: &Typed) -> String {
+    let amended = || {
+        request
+            .noun::<Meeting>(typed.get("meeting").filter(|_| act == RecordType::MEETING_AMEND)?)
+            .ok()
+            .map(|it| it.zone)
+    };
+    let usual = || request.group.as_ref().map_or_else(|| "UTC".to_owned(), |group| group.zone.clone());
+    typed.get("zone").map(str::to_owned).or_else(amended).unwrap_or_else(usual)
+}
+
+/// The exchange about an objection, or else the text in question.
+fn beside(request: &PageRequest<'_>, typed: &Typed) -> Option<Vec<Version>> {
+    let lifecycle = Lifecycle::read(request, completion::deliverable(typed)?).ok()?;
+    let records: Vec<_> = match typed.get("objection") {
+        Some(id) => lifecycle
+            .records
+            .iter()
+            .filter(|it| it.line.number.as_deref() == Some(id) || text(it, "objection") == id)
+            .collect(),
+        None => lifecycle.of_type("baseline.publish").next_back().into_iter().collect(),
+    };
+    records.into_iter().map(|record| Version::by_source(record, request).ok()).collect()
+}
+
+/// The record with the first list of signers that the rules take, and what opens its commitments.
+fn compose(
+    request: &PageRequest<'_>,
+    visitor: &Visitor,
+    (act, mut body): (RecordType, Object),
+    typed: &mut Typed,
+) -> Result<(PartialRecord, Vec<String>), PageError> {
+    let is_of_organization = typed.get("who").is_some_and(|who| Pid::parse(who).is_none())
+        || typed.one("subject").starts_with("organization/");
+    let group = match act.reach() {
+        Reach::Ledger => None,
+        Reach::Either if is_of_organization => None,
+        Reach::Founding => Name::parse(typed.one("_group")),
+        Reach::Group | Reach::Either => request.group.as_ref().and_then(|group| Name::parse(&group.id)),
+    };
+    completion::derive(request, act, typed, &mut body)?;
+    completion::count(request, visitor, typed, &mut body)?;
+    let disclosures = completion::commit(group.as_ref(), &mut body)?;
+    let signed = visitor.workplace.view.now();
+    let at = body.get("_happened").and_then(|at| Moment::parse(at.as_str()?)).unwrap_or(signed);
+    let expires = signed.plus_ms(typed.one("_days_to_sign").parse().unwrap_or(DAYS).saturating_mul(DAY_MS));
+    body.retain(|name, _| !name.starts_with('_'));
+    act.check(&body).map_err(|refusal| told(refusal.into()))?;
+    let mut record = Record {
+        at,
+        body,
+        expires,
+        group,
+        ledger: request.node.ledger.0,
+        signed,
+        signers: Vec::new(),
+        record_type: act.to_string(),
+    };
+    let mut first = None;
+    // A person's data do not travel with a record that waits for others.
+    for signers in signers::candidates(request, visitor, act, typed)
+        .into_iter()
+        .filter(|it| disclosures.is_empty() || it.len() == 1)
+    {
+        record.signers = signers;
+        let partial = PartialRecord::unsigned(record.to_line().map_err(malformed)?).map_err(malformed)?;
+        let Some(refusal) = review::preview(visitor, &partial)?.refusal else { return Ok((partial, disclosures)) };
+        first.get_or_insert_with(|| {
+            InputError::new(format!("{} ({})", refusal.data.message, refusal.data.rule), refusal.data.remedy)
+        });
+    }
+    Err(first
+        .unwrap_or_else(|| {
+            InputError::new(format!("this is signed by {}", form::signers(act)), "name the other signers under More")
+        })
+        .into())
+}

@@ -1,0 +1,250 @@
+//! A member's own pages: what waits for them, their keys, and all that they may do. Nobody keeps these lists.
+
+use askama::Template;
+use plenary_core::Moment;
+use plenary_procedure::record::{Capacity, RecordType as Act};
+use plenary_rpc::{
+    answer::{Deliverable, Meeting, PositionLine},
+    json::Time,
+};
+
+use crate::{
+    deliverables::objection,
+    desk::review,
+    home::{pending, work::Work},
+    page::{Layout, Link, PageError, PageRequest, Visitor, filters, format, link, offer, wording},
+};
+
+#[derive(Template)]
+#[template(path = "my_work.html")]
+struct OwnPage {
+    layout: Layout,
+    lead: String,
+    member: String,
+    lists: Vec<(&'static str, Vec<Task>)>,
+}
+
+struct Task {
+    what: Link,
+    summary: String,
+    detail: String,
+    until: Moment,
+    acts: Vec<Link>,
+}
+
+impl Task {
+    const fn new(what: Link, summary: String, acts: Vec<Link>) -> Self {
+        Self { what, summary, detail: String::new(), until: Moment::LAST, acts }
+    }
+
+    fn until(self, until: Option<Moment>, request: &PageRequest<'_>) -> Self {
+        let Some(until) = until else { return self };
+        Self { until, detail: format!("Until {}", request.local(until)), ..self }
+    }
+}
+
+/// The lists, while they are gathered.
+struct Tasks<'a> {
+    request: &'a PageRequest<'a>,
+    now: Moment,
+    own: Vec<Task>,
+    others: Vec<Task>,
+    meetings: Vec<Task>,
+    texts: Vec<Task>,
+}
+
+impl Tasks<'_> {
+    fn link(&self, folder: &str, id: &str) -> Link {
+        Link { label: id.to_owned(), path: self.request.paths.to(folder, id) }
+    }
+
+    fn signatures(&mut self, visitor: &Visitor) -> Result<(), PageError> {
+        for partial in visitor.workplace.pending.of(visitor.member(), &*visitor.workplace.view)? {
+            let (Some(next), record) = (partial.next_signer(), partial.record()) else { continue };
+            let paths = record
+                .group
+                .as_ref()
+                .map_or_else(|| self.request.paths.clone(), |group| self.request.paths.of(group.as_str(), None));
+            let to = |label: &str| Link { label: label.to_owned(), path: paths.to("waiting", partial.id()) };
+            let next = link::to_signer(next.role.as_str(), next.who.as_str(), &paths).label;
+            let summary = format!("{}: {next} signs next", Act::parse(&record.record_type).map_or("", wording::verb));
+            let (list, acts) = match review::own_turn(visitor, &partial) {
+                Some(_) => (&mut self.own, vec![to("Check and sign")]),
+                None => (&mut self.others, Vec::new()),
+            };
+            list.push(Task::new(to("Signature"), summary, acts).until(Some(record.expires), self.request));
+        }
+        Ok(())
+    }
+
+    fn meeting(&mut self, meeting: &Meeting) {
+        let (request, query) = (self.request, format!("meeting={}", meeting.id));
+        let what = Link { label: format!("Meeting {}", meeting.id), ..self.link("meetings", &meeting.id) };
+        let mode = offer::registration(request, &meeting.id, None);
+        let closes = meeting.registration.as_ref().map(|deadline| deadline.instant.0);
+        if mode.is_none()
+            && request.offices.holds(Capacity::Participant, "")
+            && self.now < closes.unwrap_or(meeting.starts_at.0)
+        {
+            let acts = offer::when(request, &query, &[(true, Act::MEETING_REGISTER)]);
+            self.own.push(
+                Task::new(what.clone(), format!("You have not registered for “{}”", meeting.title), acts)
+                    .until(closes, request),
+            );
+        }
+        let mode =
+            mode.map(|mode| format!("; you are registered, {}", format::plain(mode.as_str()))).unwrap_or_default();
+        let summary = format!("{}, {}{mode}", meeting.title, format::days(&meeting.starts, &meeting.ends));
+        let task = Task::new(what, summary, offer::when(request, &query, &[(true, Act::CONTRIBUTION_SUBMIT)]));
+        self.meetings.push(Task {
+            detail: format!("Contributions until {}", request.local(meeting.contributions.instant.0)),
+            ..task
+        });
+    }
+
+    fn deliverable(&mut self, it: &Deliverable) -> Result<(), PageError> {
+        let (request, what) = (self.request, self.link("deliverables", &it.id));
+        let is_own = |by: &str| request.offices.is(by) || request.offices.holds(Capacity::Delegate, by);
+        if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open" && self.now <= call.closes.0) {
+            let positions = request.walk::<PositionLine>("deliverable_listPositions", request.of_id(&it.id))?.items;
+            let has_answered = positions.iter().any(|it| is_own(&it.by))
+                || it.objections.iter().any(|it| it.call == call.id && is_own(&it.by));
+            if !has_answered && request.offices.holds(Capacity::Participant, "") {
+                let summary = format!("The group is asked whether it agrees to “{}”", it.title);
+                self.own.push(
+                    Task::new(what.clone(), summary, offer::answers(request, call)).until(Some(call.closes.0), request),
+                );
+            }
+        }
+        for line in it.objections.iter().filter(|line| objection::is_open(line)) {
+            let summary = format!("Objection {}, {}", line.id, objection::answered(line.responses.0));
+            let task = Task::new(what.clone(), summary, offer::of_objection(request, line))
+                .until(line.answer_by.map(|it| it.0), request);
+            match (is_own(&line.by), line.responses.0) {
+                (true, 0) => self.others.push(task),
+                (true, _) => self.own.push(task),
+                (false, 0) if request.offices.holds(Capacity::Editor, &it.id) => self.own.push(task),
+                (false, _) => {}
+            }
+        }
+        if it.manifest.is_some() && it.approval.is_none() && it.standing != "discontinued" {
+            let read = Link { label: "Read the draft".into(), path: format!("{}#files", what.path) };
+            self.texts.push(Task::new(what, format!("{}, version {}", it.title, it.version), vec![read]));
+        }
+        Ok(())
+    }
+
+    fn work(&mut self, work: &Work) -> Result<(), PageError> {
+        let (offices, paths) = (&self.request.offices, &self.request.paths);
+        work.meetings.iter().filter(|it| it.closed.is_none() && it.cancelled.is_none()).for_each(|it| self.meeting(it));
+        work.deliverables.iter().try_for_each(|it| self.deliverable(it))?;
+        for matter in pending::all(work, paths, Time(self.now)) {
+            let (act, query) = matter.act;
+            if act
+                .signing()
+                .iter()
+                .filter_map(|set| set.first())
+                .any(|it| *it != Capacity::Participant && offices.own(*it).is_some())
+            {
+                self.own.push(Task::new(matter.what, matter.summary, offices.links(paths, &[act], &query)));
+            }
+        }
+        for it in work.actions.iter().filter(|it| it.outcome.is_none()) {
+            let holds = |role| offices.holds(role, it.scope.as_deref().unwrap_or_default());
+            if it.owner.as_ref().is_some_and(|who| offices.is(who))
+                || it.role.as_deref().and_then(Capacity::parse).is_some_and(holds)
+            {
+                self.own.push(Task::new(
+                    self.link("actions", &it.id),
+                    format!("{}, due on {}", it.title, format::day(&it.due)),
+                    Vec::new(),
+                ));
+            }
+        }
+        let reads_all =
+            [Capacity::Chair, Capacity::Secretariat, Capacity::Parent].iter().any(|it| offices.holds(*it, ""));
+        for it in work.contributions.iter().filter(|it| it.disposal.is_none() && it.standing != "withdrawn") {
+            if it.author.as_ref().is_some_and(|who| offices.is(who))
+                || (reads_all && it.visibility.as_deref() == Some("restricted"))
+            {
+                self.texts.push(Task::new(self.link("contributions", &it.id), it.title.clone(), Vec::new()));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn render(
+    layout: Layout,
+    visitor: &Visitor,
+    lead: &str,
+    lists: Vec<(&'static str, Vec<Task>)>,
+) -> Result<String, PageError> {
+    Ok(OwnPage { layout: layout.personal(), lead: lead.to_owned(), member: visitor.member().to_string(), lists }
+        .render()?)
+}
+
+/// What waits for the visitor, the nearest deadline first, and what they wait for.
+pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<String, PageError> {
+    let [own, others, meetings, texts] = Default::default();
+    let mut tasks = Tasks { request, now: visitor.workplace.view.now(), own, others, meetings, texts };
+    tasks.signatures(visitor)?;
+    if let Some(group) = &request.group {
+        tasks.work(&Work::read(request, group)?)?;
+    }
+    tasks.own.sort_by_key(|task| task.until);
+    let who = if visitor.member().group.is_some() {
+        request.paths.person(visitor.who())
+    } else {
+        visitor.who().to_uppercase()
+    };
+    let more = [("All acts", "acts"), ("Keys", "keys")]
+        .map(|(label, page)| Link { label: label.into(), path: request.paths.page(page) });
+    let lists = vec![
+        ("Waits for you", tasks.own),
+        ("You wait for", tasks.others),
+        ("Next", tasks.meetings),
+        ("Drafts and texts", tasks.texts),
+    ];
+    render(request.layout("My work").offering(more.into()), visitor, &format!("You are signed in as {who}."), lists)
+}
+
+/// The visitor's keys.
+pub(super) fn keys(request: &PageRequest<'_>, visitor: &Visitor) -> Result<String, PageError> {
+    let own = link::to_signer("", visitor.who(), &request.paths).path;
+    let keys = visitor.member().keys(&*visitor.workplace.view)?.into_iter().map(|key| {
+        let query = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs([("who", visitor.who()), ("key", &key.to_string())])
+            .finish();
+        let (label, place) =
+            key.passkey().map_or(("SSH key", "the command line"), |passkey| ("Passkey", passkey.host()));
+        let summary =
+            format!("For {place}{}", if key == visitor.session.key { "; you are signed in with it" } else { "" });
+        let acts = offer::when(request, &query, &[(true, Act::KEY_REVOKE)]);
+        Task { detail: key.fingerprint(), ..Task::new(Link { label: label.into(), path: own.clone() }, summary, acts) }
+    });
+    render(
+        request.layout("Keys"),
+        visitor,
+        "Have two, on different devices, so that losing one does not lock you out.",
+        vec![("In force", keys.collect())],
+    )
+}
+
+/// Every type of record.
+pub(super) fn acts(request: &PageRequest<'_>, visitor: &Visitor) -> Result<String, PageError> {
+    let task = |act: Act| {
+        Task::new(
+            Link { label: act.as_str().replace('.', ": "), path: request.paths.to("acts", act) },
+            act.says().to_owned(),
+            Vec::new(),
+        )
+    };
+    let here =
+        Act::all().filter(|act| !wording::needs_command(*act) && request.offices.may_begin(*act)).map(task).collect();
+    let lists = vec![
+        ("In these pages", here),
+        ("On the command line", Act::all().filter(|act| wording::needs_command(*act)).map(task).collect()),
+    ];
+    render(request.layout("All acts"), visitor, "What you may sign in this group.", lists)
+}

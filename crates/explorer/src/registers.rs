@@ -1,0 +1,145 @@
+//! Decisions, actions, liaison statements and proposals: a list of each, and a page of each one with its documents.
+
+use askama::Template;
+use plenary_procedure::record::RecordType as Act;
+use plenary_rpc::answer::{Action, Decision, Liaison, Named, Page, Proposal, RecordLine};
+use serde::de::DeserializeOwned;
+
+use crate::page::{Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, offer, request::params};
+
+/// What is said of one of them.
+pub(crate) struct Entry {
+    id: String,
+    title: String,
+    standing: String,
+    detail: String,
+    offers: Vec<Link>,
+}
+
+/// What has a register.
+pub(crate) trait Registered: Named + DeserializeOwned {
+    /// Its word in subjects, and the heading of its list.
+    const WORDS: (&'static str, &'static str);
+
+    fn entry(self, request: &PageRequest<'_>) -> Entry;
+}
+
+impl Registered for Decision {
+    const WORDS: (&'static str, &'static str) = ("decision", "Decisions");
+
+    fn entry(self, _: &PageRequest<'_>) -> Entry {
+        let meeting = self.meeting.map(|meeting| format!(", at meeting {meeting}")).unwrap_or_default();
+        let detail = format!("Decided by the {}{meeting}", format::plain(&self.by));
+        Entry { id: self.id, title: self.title, standing: self.basis, detail, offers: Vec::new() }
+    }
+}
+
+impl Registered for Action {
+    const WORDS: (&'static str, &'static str) = ("action", "Actions");
+
+    fn entry(self, request: &PageRequest<'_>) -> Entry {
+        let owner = self.owner.map(|pid| format!("participant {}", request.paths.person(&pid)));
+        let owner = owner.unwrap_or_else(|| format!("the {}", format::plain(&self.role.unwrap_or_default())));
+        let offers =
+            offer::when(request, &format!("action={}", self.id), &[(self.outcome.is_none(), Act::ACTION_CLOSE)]);
+        let detail = format!("For {owner}, due on {}", format::day(&self.due));
+        Entry {
+            id: self.id,
+            title: self.title,
+            standing: self.outcome.unwrap_or_else(|| "open".into()),
+            detail,
+            offers,
+        }
+    }
+}
+
+impl Registered for Liaison {
+    const WORDS: (&'static str, &'static str) = ("liaison", "Liaison statements");
+
+    fn entry(self, request: &PageRequest<'_>) -> Entry {
+        let (is, has_come) = (|standing| self.standing == standing, self.direction == "in");
+        let acts = [
+            (is("draft"), Act::LIAISON_APPROVE),
+            (is("approved"), Act::LIAISON_SEND),
+            (is("open") && has_come, Act::LIAISON_DRAFT),
+            (is("open"), Act::LIAISON_CLOSE),
+        ];
+        let offers = offer::when(request, &format!("liaison={0}&reply_to={0}", self.id), &acts);
+        let reply =
+            self.reply_by.map(|day| format!("; a reply is asked for by {}", format::day(&day))).unwrap_or_default();
+        let detail = format!("{}, for {}{reply}", if has_come { "Incoming" } else { "Outgoing" }, self.purpose);
+        Entry { id: self.id, title: self.title, standing: self.standing, detail, offers }
+    }
+}
+
+impl Registered for Proposal {
+    const WORDS: (&'static str, &'static str) = ("proposal", "Proposals");
+
+    fn entry(self, request: &PageRequest<'_>) -> Entry {
+        let is_open = self.deliverable.is_none() && self.standing != "withdrawn";
+        let acts =
+            [(is_open, Act::WORK_ITEM_ADOPT), (is_open && request.offices.is(&self.by), Act::WORK_ITEM_WITHDRAW)];
+        let offers = offer::when(request, &format!("proposal={}&kind={}", self.id, self.kind), &acts);
+        let adopted = self.deliverable.map(|number| format!(", adopted as {number}")).unwrap_or_default();
+        Entry {
+            id: self.id,
+            title: self.title,
+            standing: self.standing,
+            detail: format::title(&self.kind) + &adopted,
+            offers,
+        }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "register.html")]
+struct Register {
+    layout: Layout,
+    entries: Vec<Entry>,
+    next: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "registered.html")]
+struct EntryPage {
+    layout: Layout,
+    heading: &'static str,
+    entry: Entry,
+    versions: Vec<Version>,
+    timeline: Vec<RecordRow>,
+    next: Option<String>,
+}
+
+/// The list, or the page of the one that the rest of the address names.
+pub(crate) fn page<T: Registered>(request: &PageRequest<'_>, rest: &[&str]) -> Result<String, PageError> {
+    let (word, heading) = T::WORDS;
+    match rest {
+        [] => {
+            let part: Page<T> = request.part(T::LIST, request.of_group())?;
+            let entries = part.items.into_iter().map(|item| item.entry(request)).collect();
+            Ok(Register { layout: request.layout(heading), entries, next: part.next_cursor }.render()?)
+        }
+        [id] => {
+            let entry = request.noun_or_records::<T>(word, id)?.entry(request);
+            let subject = request.id(&format!("{word}/{id}"));
+            let lines: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
+            let mut versions = Vec::new();
+            for line in &lines.items {
+                versions
+                    .extend(request.record(line.id)?.map(|record| Version::by_source(&record, request)).transpose()?);
+            }
+            versions.retain(|version| !version.files.is_empty());
+            let layout = request.layout(id).offering(entry.offers.clone());
+            Ok(EntryPage {
+                layout,
+                heading,
+                entry,
+                versions,
+                timeline: request.rows(lines.items),
+                next: lines.next_cursor,
+            }
+            .render()?)
+        }
+        _ => Err(PageError::NoSuchPage),
+    }
+}
