@@ -48,7 +48,7 @@ to_build() { # and what is wanted besides
 }
 
 to_test() { # besides: a browser, other people's verifiers, a wrong clock, a proxy, and what judges service and package
-  to_build ca-certificates chromium curl faketime python3-venv systemd xz-utils $(command -v npm >/dev/null || echo nodejs npm)
+  to_build ca-certificates chromium curl faketime python3-venv shellcheck systemd xz-utils $(command -v npm >/dev/null || echo nodejs npm)
   command -v promtool >/dev/null || install_alone prometheus usr/bin/promtool
   command -v nginx >/dev/null || install_alone nginx usr/sbin/nginx
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked
