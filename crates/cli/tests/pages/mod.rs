@@ -215,7 +215,9 @@ fn see(browser: &mut Chromium, view: &View) {
     browser.call("Emulation.setDeviceMetricsOverride", &size);
     browser.call("Emulation.setScrollbarsHidden", &json!({ "hidden": true }));
     let colours = format!("{:?}", view.colours).to_lowercase();
-    let features = json!([{ "name": "prefers-color-scheme", "value": colours }]);
+    // A page that still scrolls would move a button from under the thumb.
+    let still = json!({ "name": "prefers-reduced-motion", "value": "reduce" });
+    let features = json!([{ "name": "prefers-color-scheme", "value": colours }, still]);
     let medium = if view.is_paper { "print" } else { "" };
     browser.call("Emulation.setEmulatedMedia", &json!({ "media": medium, "features": features }));
 }
