@@ -77,6 +77,19 @@ pub(crate) fn package(documents: &[Document]) -> Result<Digest, Refusal> {
     Err(RecordRefusal::List { field: "documents" }.into())
 }
 
+/// A list has an entry, none twice, and no more than `most`.
+pub(crate) fn check_list<T: Ord>(
+    field: &'static str,
+    entries: impl ExactSizeIterator<Item = T>,
+    most: usize,
+) -> Result<(), Refusal> {
+    let length = entries.len();
+    if (1..=most).contains(&length) && entries.collect::<BTreeSet<_>>().len() == length {
+        return Ok(());
+    }
+    Err(RecordRefusal::List { field }.into())
+}
+
 pub(crate) struct Act<'a> {
     record: &'a Record,
     id: Digest,

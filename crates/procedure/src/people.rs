@@ -1,5 +1,6 @@
 //! People and organisations: who they are, their keys and their roles.
 
+pub mod admission;
 pub mod affiliation;
 pub mod device;
 pub mod erasure;

@@ -72,6 +72,8 @@ rules! {
     L21 = "From edition 2 on, a member's key may be a passkey; one of localhost only on a ledger that replays the past.";
     /// Several keys.
     L22 = "From edition 2 on, a key in force and a new one sign for adding it. A person's key ends itself; another one is ended by two of theirs that are 14 days old, or by the secretariat.";
+    /// Admission.
+    L23 = "From edition 2 on, a person may sign their own enrolment. It is taken once the secretariat has admitted it by its id.";
 
     /// Group ids are unique.
     R01 = "A group is established once." first "circular 1 (2017)";

@@ -42,8 +42,8 @@ pub use self::{
     },
     patent::{Disclosure, DisclosureRegister, Licence, LicensingOption, PatentMark, PatentObject},
     people::{
-        Acknowledgement, Basis, Category, Decider, Destroyed, Duties, Ending, Erasure, Holder, IdentityField, Interest,
-        KeyPeriod, Keys, Leave, Organization, Participant, Role, SpareKeys,
+        Acknowledgement, Admission, Basis, Category, Decider, Destroyed, Duties, Ending, Erasure, Holder,
+        IdentityField, Interest, KeyPeriod, Keys, Leave, Organization, Participant, Role, SpareKeys,
     },
     plans::{Assignments, Plan, PlannedMeeting, RelationKind, Relations},
     rules::Activations,
@@ -197,6 +197,8 @@ nouns! {
     Leave(Leave);
     /// `<group>/call/<number>/position/<who>`, once an objection has taken its place
     Replaced(Replaced);
+    /// `<group>/admission/<record>`
+    Admission(Admission);
 }
 
 impl SubjectState {

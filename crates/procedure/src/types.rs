@@ -26,6 +26,7 @@ const DEFINED: &[&[Definition]] = &[
     correction::title::TYPES,
     people::organization::TYPES,
     people::participant::TYPES,
+    people::admission::TYPES,
     people::affiliation::TYPES,
     people::leave::TYPES,
     people::erasure::TYPES,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     act::{
-        Act, Stop,
+        Act, Stop, check_list,
         clock::{self, Arrival},
         definition::record_types,
     },
@@ -14,12 +14,14 @@ use crate::{
     record::{Capacity, GroupRefusal, MeetingRefusal, RecordRefusal, misstated},
     rules,
     state::{Meeting, Mode, Registration, RegistrationRegister},
-    values::{Deadline, Label, Pid, Text, Words},
+    values::{Deadline, Edition, Label, Pid, Text, Words, fields::in_order},
 };
 
 record_types! {
     /// Registers a participant for a meeting.
     MEETING_REGISTER "meeting.register" Group [[Participant] [Secretariat]] MeetingRegister => register;
+    /// Registers several participants for a meeting at once.
+    MEETING_REGISTER_LIST "meeting.register-list" Group [[Secretariat]] RegistrationList => register_list { since: Edition::Two };
     /// Takes a registration back.
     MEETING_UNREGISTER "meeting.unregister" Group [[Participant] [Secretariat]] MeetingUnregister => unregister;
 }
@@ -38,6 +40,36 @@ pub struct MeetingRegister {
     pub participant: Option<Text<Pid>>,
     /// When the secretariat received it; stated where the secretariat enters it.
     pub received: Option<Text<Moment>>,
+}
+
+/// Body of `meeting.register-list`: all are taken, or none, and each is judged by itself.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegistrationList {
+    /// The meeting.
+    pub meeting: Text<Label>,
+    /// Up to fifty registrations.
+    pub registrations: Vec<ListedRegistration>,
+}
+
+impl RegistrationList {
+    /// The most that one record registers, so that their findings fit an entry of the log.
+    pub const MAX: usize = 50;
+}
+
+/// A registration in a list.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[schemars(transform = in_order::<Self>)]
+#[serde(deny_unknown_fields)]
+pub struct ListedRegistration {
+    /// Who registers.
+    pub participant: Text<Pid>,
+    /// How they will take part.
+    pub mode: Mode,
+    /// The mode that they registered with before, if that changes.
+    pub instead_of: Option<Mode>,
+    /// When the secretariat received it.
+    pub received: Text<Moment>,
 }
 
 /// Body of `meeting.unregister`; the participant can register again.
@@ -66,9 +98,23 @@ impl RegistrationRegister {
     }
 }
 
-/// Rule R23; who registers late is never turned away.
 pub(crate) fn register(act: &mut Act<'_>) -> Result<(), Stop> {
-    let body: MeetingRegister = act.body()?;
+    register_one(act, act.body()?)
+}
+
+fn register_list(act: &mut Act<'_>) -> Result<(), Stop> {
+    let RegistrationList { meeting, registrations } = act.body()?;
+    check_list("registrations", registrations.iter().map(|it| &it.participant), RegistrationList::MAX)?;
+    for ListedRegistration { participant, mode, instead_of, received } in registrations {
+        let (named, participant, received) = (participant.to_string(), Some(participant), Some(received));
+        register_one(act, MeetingRegister { meeting: meeting.clone(), mode, instead_of, participant, received })?;
+        act.add_fact("participant", named.into());
+    }
+    Ok(())
+}
+
+/// Rule R23; who registers late is never turned away.
+fn register_one(act: &mut Act<'_>, body: MeetingRegister) -> Result<(), Stop> {
     let received = body.received.map(|received| received.0);
     let arrival = Arrival::of(act, received)?;
     let pid = registrant(act, body.participant)?;

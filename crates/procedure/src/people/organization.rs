@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    act::{Act, Signatory, Stop, definition::record_types},
+    act::{Act, Signatory, Stop, check_list, definition::record_types},
     people::key,
     record::{
         capacity::Capacity,
@@ -21,6 +21,7 @@ use crate::{
     },
     values::{
         edition::Edition,
+        fields::in_order,
         text::{Country, Text, Title},
     },
 };
@@ -28,6 +29,38 @@ use crate::{
 record_types! {
     /// Registers an organisation.
     ORGANIZATION_REGISTER "organization.register" Ledger [[Secretariat]] OrganizationRegister => register;
+    /// Registers several organisations at once.
+    ORGANIZATION_REGISTER_LIST "organization.register-list" Ledger [[Secretariat]] OrganizationList => register_list { since: Edition::Two };
+}
+
+/// Body of `organization.register-list`: all are taken, or none.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct OrganizationList {
+    /// Up to fifty organisations.
+    pub organizations: Vec<ListedOrganization>,
+}
+
+impl OrganizationList {
+    /// The most that one record registers, so that their names and findings fit an entry of the log.
+    pub const MAX: usize = 50;
+}
+
+/// An organisation in a list; a key is given by a record of its own, where it is not overlooked.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[schemars(transform = in_order::<Self>)]
+#[serde(deny_unknown_fields)]
+pub struct ListedOrganization {
+    /// Its id, such as `caict`; not of the form of a pid.
+    pub id: Text<Name>,
+    /// Its name.
+    #[schemars(example = &"University A")]
+    pub title: Text<Title>,
+    /// Its country.
+    pub country: Text<Country>,
+    /// What it is to ITU (circular 5).
+    #[schemars(example = &"academia")]
+    pub category: Category,
 }
 
 /// Body of `organization.register`.
@@ -73,7 +106,21 @@ impl Organization {
 }
 
 pub(crate) fn register(act: &mut Act<'_>) -> Result<(), Stop> {
-    let body: OrganizationRegister = act.body()?;
+    register_one(act, act.body()?)
+}
+
+fn register_list(act: &mut Act<'_>) -> Result<(), Stop> {
+    let OrganizationList { organizations } = act.body()?;
+    check_list("organizations", organizations.iter().map(|it| &it.id), OrganizationList::MAX)?;
+    for ListedOrganization { id, title, country, category } in organizations {
+        let named = id.to_string();
+        register_one(act, OrganizationRegister { id, title, country, category, key: None, related: Vec::new() })?;
+        act.add_fact("organization", named.into());
+    }
+    Ok(())
+}
+
+fn register_one(act: &mut Act<'_>, body: OrganizationRegister) -> Result<(), Stop> {
     let subject = act.organization_subject(&body.id.0)?;
     let known = act.load::<Organization>(&subject)?;
     // The genesis line names authorities without a title, which a record may add once.

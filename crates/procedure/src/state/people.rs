@@ -491,3 +491,17 @@ pub struct Leave {
     /// When they came back.
     pub returned: Option<Text<Moment>>,
 }
+
+/// The secretariat's word that a joining record may be taken.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Admission {
+    /// The record that has admitted it.
+    pub by: Text<Digest>,
+}
+
+impl Admission {
+    /// Where that of a joining record stands within its group.
+    pub fn path(joining: &Digest) -> String {
+        format!("admission/{}", joining.to_hex())
+    }
+}

@@ -66,6 +66,7 @@ pub(crate) const ELSEWHERE: [(&str, &[Excepted]); 7] = [
             ("ipr.disclose", "holder", "participant"),
             ("liaison.draft", "contact.participant", "participant"),
             ("meeting.register", "participant", "participant"),
+            ("meeting.register-list", "registrations.participant", "participant"),
             ("meeting.unregister", "participant", "participant"),
             ("role.act", "who", "participant"),
             ("role.appoint", "who", "participant"),

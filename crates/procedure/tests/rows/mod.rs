@@ -159,6 +159,14 @@ fn meaning(last: &BTreeMap<String, Digest>, path: &str, text: &str) -> Value {
         Some(("count", number)) => number.parse::<u64>().unwrap().into(),
         Some(("digest", name)) => Digest::of(name.as_bytes()).to_string().into(),
         Some(("id", record_type)) => last[record_type].to_string().into(),
+        // The id of the record that a line will make.
+        Some(("line", line)) => {
+            compose(line, last, &|_, line| Authenticator::of("a@a.example").sign(line)).0.id().to_string().into()
+        }
+        Some(("registrations", names)) => entries(names).map(|name| samples::registration(&name)).collect(),
+        Some(("organizations", ids)) => entries(ids)
+            .map(|id| serde_json::json!({"id": id, "title": "Synthetic", "country": "CH", "category": "academia"}))
+            .collect(),
         Some(("to", addressees)) => entries(addressees).map(|text| addressee(&text)).collect(),
         Some(("patents", numbers)) => entries(numbers).map(|number| patent(&number)).collect(),
         Some(("tens", names)) => entries(names).map(|name| (name, Value::from(10))).collect(),

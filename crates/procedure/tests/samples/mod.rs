@@ -125,7 +125,10 @@ pub(crate) fn body(record_type: &str) -> Value {
         "organization.register" => json!({
             "id": "caict", "title": "CAICT", "country": "CN", "category": "sector-member",
         }),
-        "participant.enroll" => json!({
+        "participant.admit" => json!({"joinings": [Digest::of(b"joining").to_string()]}),
+        "organization.register-list" => json!({"organizations": [body("organization.register")]}),
+        "meeting.register-list" => json!({"meeting": "1", "registrations": [registration("anna")]}),
+        "participant.enroll" | "participant.join" => json!({
             "pid": who("stranger"), "key": MemberKey::of(&secret("stranger")).to_string(), "country": "CH",
             "category": "sector-member", "commitments": {"name": Digest::of(b"name").to_string()},
             "privacy_notice": Digest::of(b"notice").to_string(),
@@ -360,4 +363,10 @@ pub(crate) fn body(record_type: &str) -> Value {
         "parent.dispose" => json!({"deliverable": "D1.1", "outcome": "transferred", "destination": "SG16"}),
         _ => json!({}),
     }
+}
+
+/// An entry of a list of registrations: `anna`, or `anna@2018-03-01` with the day on which it was received.
+pub(crate) fn registration(text: &str) -> Value {
+    let (name, day) = text.split_once('@').unwrap_or((text, "2018-03-01"));
+    json!({"participant": who(name), "mode": "remote", "received": format!("{day}T09:00:00Z")})
 }

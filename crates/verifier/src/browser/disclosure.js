@@ -40,6 +40,7 @@ export function commitmentsAfter(records) {
     const commitments = body.get('commitments') instanceof Map ? body.get('commitments') : new Map();
     switch (record.get('type')) {
       case 'participant.enroll':
+      case 'participant.join':
         inForce.set(of(body.get('pid')), new Map(commitments));
         break;
       case 'participant.rectify':

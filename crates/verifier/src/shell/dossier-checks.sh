@@ -240,12 +240,12 @@ while IFS= read -r one; do chain 0 "$one"; done < <(
 declare -A in_force=()
 take_commitments() {
   local type=$1 who field scope
-  case $1 in participant.enroll | participant.rectify | erasure.request) ;; *) return 0 ;; esac
+  case $1 in participant.enroll | participant.join | participant.rectify | erasure.request) ;; *) return 0 ;; esac
   who=$(field "$r" 'body"participant' text) || who=$(field "$r" 'body"pid' text) || return 0
   [[ $who =~ ^[0-9a-f]{32}$ ]] || return 0
   who=$2/participant/$who
   case $type in
-    participant.enroll | participant.rectify)
+    participant.enroll | participant.join | participant.rectify)
       while read -r field scope; do in_force["$who $field"]=$scope; done < <(
         sed -nE 's/^body"commitments"([a-z]+) text (sha256:[0-9a-f]{64})$/\1 \2/p' "$r"
       )

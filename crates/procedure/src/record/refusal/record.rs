@@ -224,6 +224,10 @@ pub enum RecordRefusal {
     #[error("another key is ended by two own keys, of which neither was added within 14 days")]
     TwoKeys,
 
+    /// A joining record comes before its admission.
+    #[error("the secretariat has not admitted this joining record")]
+    NotAdmitted,
+
     /// No key can be added.
     #[error("no key can be added: {0}")]
     NoFurtherKey(&'static str),
@@ -316,6 +320,7 @@ impl RecordRefusal {
             Self::OneKey(_) => Ground::new("one_key", &rules::L17, Category::Signature),
             Self::PasskeyTooEarly => Ground::new("passkey_too_early", &rules::L21, Category::Signature),
             Self::LocalPasskey => Ground::new("local_passkey", &rules::L21, Category::Signature),
+            Self::NotAdmitted => Ground::new("not_admitted", &rules::L23, Category::Role),
             Self::TwoKeys => Ground::new("two_keys", &rules::L22, Category::Signature),
             Self::NoFurtherKey(_) => Ground::new("no_further_key", &rules::L22, Category::Conflict),
             Self::KeysWait { .. } => Ground::new("keys_wait", &rules::L17, Category::Conflict),
@@ -369,6 +374,7 @@ impl RecordRefusal {
             Self::OneKey(_) => "replace its keys with a second signature: plenary key replace",
             Self::PasskeyTooEarly => "sign with an SSH key until the operators have put that edition in force",
             Self::LocalPasskey => "make the passkey at a node's public address",
+            Self::NotAdmitted => "give its id to the secretariat, and send it again after their participant.admit",
             Self::TwoKeys => "let that key end itself, sign with two older keys, or ask the secretariat to end it",
             Self::NoFurtherKey(_) => "go on with the keys that are in force, or with those that replace them",
             Self::KeysWait { .. } => "let the same people sign it once more then",
