@@ -7,6 +7,7 @@
 
 pub mod error;
 mod file;
+pub mod invitations;
 mod record;
 mod sealed;
 mod tombstone;

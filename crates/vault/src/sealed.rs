@@ -37,7 +37,7 @@ impl RecordKey {
 
     /// A nonce, then the text encrypted under this key and bound to `owner`.
     ///
-    /// Each key seals one text, so nonces cannot meet; they are random all the same.
+    /// Nonces are random, and too long to meet.
     pub(crate) fn seal(&self, owner: &str, text: &[u8]) -> Result<Vec<u8>, getrandom::Error> {
         let mut nonce = XNonce::default();
         getrandom::fill(&mut nonce)?;

@@ -28,6 +28,7 @@ use zeroize::Zeroizing;
 use crate::{
     error::VaultError,
     file,
+    invitations::Invitations,
     record::{Contents, Record},
     sealed::RecordKey,
     tombstone::Tombstone,
@@ -118,6 +119,11 @@ impl Vault {
             file::create_folder(&root.join(part))?;
         }
         Ok(Self { root: root.to_path_buf() })
+    }
+
+    /// The invitations that lie beside it.
+    pub fn invitations(&self) -> Invitations {
+        Invitations { folder: self.root.join("invitations") }
     }
 
     /// Writes a file and destroys it, so that an operator finds out at once that this cannot be done, and not when
