@@ -10,7 +10,7 @@ use std::{
 /// The crates of this workspace that each crate may depend on.
 ///
 /// None may depend on `plenary-tests`, but for its own tests: those are no program's.
-const ARROWS: [(&str, &[&str]); 14] = [
+const ARROWS: [(&str, &[&str]); 15] = [
     ("core", &[]),
     ("procedure", &["core"]),
     ("consensus", &["core"]),
@@ -22,8 +22,12 @@ const ARROWS: [(&str, &[&str]); 14] = [
     ("vault", &["core", "procedure"]),
     ("verifier", &["core", "procedure"]),
     ("rpc", &["core", "procedure", "shelf"]),
-    ("explorer", &["core", "procedure", "input", "rpc", "vault", "verifier"]),
-    ("node", &["core", "procedure", "consensus", "net", "store", "shelf", "vault", "input", "rpc", "explorer"]),
+    ("office", &["core", "procedure", "input", "rpc", "vault"]),
+    ("explorer", &["core", "procedure", "input", "office", "rpc", "vault", "verifier"]),
+    (
+        "node",
+        &["core", "procedure", "consensus", "net", "store", "shelf", "vault", "input", "rpc", "office", "explorer"],
+    ),
     ("cli", &["core", "procedure", "node", "vault", "hygiene", "input", "verifier", "rpc"]),
 ];
 

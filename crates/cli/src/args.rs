@@ -86,6 +86,9 @@ pub struct Options {
     /// Whether a record is only shown; `dry_run` says which commands can be asked for that.
     #[arg(skip)]
     pub dry_run: bool,
+    /// Whether a person types this at a terminal.
+    #[arg(skip)]
+    pub is_attended: bool,
     /// How long to wait until a record is final, in seconds
     #[arg(long, global = true, value_name = "SECONDS", default_value_t = 30)]
     pub wait: u64,
@@ -125,6 +128,8 @@ pub enum ProgramCommand {
 pub enum LedgerCommand {
     /// Say whether the ledger is of use, and which validators are missing
     Status(StatusArgs),
+    /// List what waits for you, each with its command
+    Next,
     /// Make and show keys
     #[command(subcommand)]
     Key(KeyVerb),

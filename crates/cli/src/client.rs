@@ -5,6 +5,7 @@ pub mod credentials;
 pub mod keyfile;
 pub mod lookup;
 pub mod machine;
+pub mod remembered;
 pub mod remote;
 pub mod session;
 pub mod settings;

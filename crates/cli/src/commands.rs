@@ -29,6 +29,7 @@ use self::{
 
 pub mod answer;
 pub mod evidence;
+pub mod next;
 pub mod nodes;
 pub mod program;
 pub mod testnet;
@@ -74,6 +75,7 @@ fn with_nodes(
 fn with_ledger(command: &LedgerCommand, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     match command {
         LedgerCommand::Status(args) => status::run(args, session, screen),
+        LedgerCommand::Next => next::run(session, screen),
         LedgerCommand::Key(verb) => key::run(verb, session, screen),
         LedgerCommand::Meeting(verb) => meeting::run(verb, session, screen),
         LedgerCommand::Register(args) => registration::run(args, session, screen),

@@ -17,11 +17,12 @@
 use std::{ffi::OsString, io, io::IsTerminal as _, process::ExitCode};
 
 use clap::{FromArgMatches as _, error::ErrorKind};
+use plenary_core::Name;
 use plenary_procedure::record::RecordType;
 
 use crate::{
     args::{Arguments, Command, Options, dry_run, forms::FormArgs},
-    client::{machine::Machine, session::Session, settings::Settings},
+    client::{machine::Machine, remembered::Remembered, session::Session, settings::Settings},
     exit::Exit,
     problem::Problem,
     screen::{Form, Screen},
@@ -74,6 +75,10 @@ fn run_before(
         Err(error) => return explain(typed, &error, data, talk),
     };
     let form = Form { is_json: options.json, is_quiet: options.quiet };
+    let options = Options {
+        is_attended: has_keyboard && !options.no_input && form == Form::default() && io::stdout().is_terminal(),
+        ..options
+    };
     let mut screen = Screen::new(data, talk, form).attended(has_keyboard && !options.no_input);
     carry_out(&options, &task, machine, &mut screen).unwrap_or_else(|problem| {
         screen.fail(&problem);
@@ -120,11 +125,26 @@ fn explain(typed: &[String], error: &clap::Error, data: &mut dyn io::Write, talk
 }
 
 fn carry_out(options: &Options, task: &Task, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    match task {
+    let exit = match task {
         Task::Command(command) => commands::run(command, options, machine, screen),
         Task::Form(record_type, args) => {
             let session = Session::open(Settings::gather(options, machine)?, machine)?;
             forms::record::run(*record_type, args, &session, screen)
         }
+    }?;
+    let is_of_ledger = matches!(task, Task::Form(..) | Task::Command(Command::Ledger(_)));
+    // The command is done, whether or not this can be.
+    if exit == Exit::Done
+        && is_of_ledger
+        && options.is_attended
+        && !options.dry_run
+        && let Ok(used) = Settings::gather(options, machine)
+        && let Ok(Some(file)) = Remembered::note(options, (&used.node, used.group.as_ref().map(Name::as_str)), machine)
+    {
+        screen.say(&format!(
+            "remembered what you gave of --node, --group and --key; to forget it, delete {}",
+            file.display()
+        ));
     }
+    Ok(exit)
 }

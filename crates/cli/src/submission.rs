@@ -154,16 +154,30 @@ pub fn sign(
     key: &KeyFile,
     partial: &mut PartialRecord,
 ) -> Result<(), Problem> {
-    let Some(Signer { role, who }) = partial.next_signer().cloned() else {
-        return Err(all_signed());
-    };
-    let review = Review::of(partial, Some(key.public()), session);
-    review.check_key()?;
-    screen.warn(&review.notes);
-    screen.ask_back(&review.doubts)?;
-    let armour = key.sign(partial.line(), session.settings.may_ask)?;
-    partial.add(armour)?;
-    screen.say(&format!("signed     as {role} {who} with {}", key.public().fingerprint()));
+    sign_all(session, screen, key, std::slice::from_mut(partial))
+}
+
+/// The same for several records, with one passphrase.
+pub fn sign_all(
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+    key: &KeyFile,
+    partials: &mut [PartialRecord],
+) -> Result<(), Problem> {
+    let mut signers = Vec::new();
+    for partial in partials.iter() {
+        signers.push(partial.next_signer().cloned().ok_or_else(all_signed)?);
+        let review = Review::of(partial, Some(key.public()), session);
+        review.check_key()?;
+        screen.warn(&review.notes);
+        screen.ask_back(&review.doubts)?;
+    }
+    let armours =
+        key.sign_all(&partials.iter().map(PartialRecord::line).collect::<Vec<_>>(), session.settings.may_ask)?;
+    for ((partial, armour), Signer { role, who }) in partials.iter_mut().zip(armours).zip(signers) {
+        partial.add(armour)?;
+        screen.say(&format!("signed     as {role} {who} with {}", key.public().fingerprint()));
+    }
     Ok(())
 }
 

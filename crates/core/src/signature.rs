@@ -259,6 +259,14 @@ impl Signature {
         &self.key
     }
 
+    /// The site at which a passkey has made it.
+    pub fn origin(&self) -> Option<&str> {
+        match &self.scheme {
+            Scheme::Passkey(signature) => Some(&signature.origin),
+            Scheme::Ed25519(_) => None,
+        }
+    }
+
     /// Whether the signature is right for `message` in `namespace`.
     pub fn verify(&self, message: &[u8], namespace: &'static str) -> Result<(), SignatureError> {
         let invalid = || SignatureError::Invalid(self.key.clone());

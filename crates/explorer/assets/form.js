@@ -16,6 +16,15 @@ async function upload(file, form) {
 }
 
 /**
+ * A file as text for a field, so that it goes along with the form and is kept nowhere.
+ * @type {(file: File) => Promise<string>}
+ */
+async function enclose(file) {
+  if (600_000 < file.size) throw new Error('it has more than 600 kB; save the list by itself, or as CSV');
+  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
+}
+
+/**
  * Whether all files that were chosen have arrived; each then stands in the form, to be ticked off.
  * @type {(input: HTMLInputElement, form: HTMLFormElement, status: Element) => Promise<boolean>}
  */
@@ -25,7 +34,8 @@ async function take(input, form, status) {
   for (const file of files) {
     status.textContent = `Sending ${file.name}…`;
     try {
-      const [name, value] = [input.dataset.field, `${await upload(file, form)} ${file.name}`];
+      const name = input.dataset.field;
+      const value = 'enclosed' in input.dataset ? await enclose(file) : `${await upload(file, form)} ${file.name}`;
       const label = Object.assign(document.createElement('label'), { className: 'choice' });
       label.append(Object.assign(document.createElement('input'), { type: 'checkbox', name, value, checked: true }), file.name);
       if (!input.multiple) status.parentElement?.querySelector('.choice')?.remove();

@@ -102,3 +102,7 @@ for (const form of document.forms) {
     }
   });
 }
+
+// An invitation's code stands behind `#`, which the browser has not sent.
+const invitation = document.getElementById('invitation');
+if (invitation instanceof HTMLInputElement) invitation.value ||= location.hash.slice(1);

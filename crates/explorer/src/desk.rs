@@ -10,21 +10,44 @@ use crate::{
 mod act;
 mod completion;
 mod control;
+mod directory;
 pub(crate) mod entrance;
 mod field;
-mod my_work;
+mod invitations;
+pub(crate) mod join;
+mod lists;
+pub(crate) mod my_work;
 mod questions;
 mod reading;
 pub(crate) mod reply;
 mod review;
 pub(crate) mod sent;
+mod signed;
 mod signers;
 mod signing;
+pub(crate) mod subscriptions;
+mod tables;
 pub(crate) mod typed;
 
 /// Whether an address is one of the desk's.
 pub(crate) fn has(address: &Address) -> bool {
-    let own = ["sign-in", "me", "keys", "acts", "sign", "waiting", "recorded", "record-file", "sign-out"];
+    let own = [
+        "sign-in",
+        "me",
+        "keys",
+        "acts",
+        "sign",
+        "waiting",
+        "recorded",
+        "record-file",
+        "sign-out",
+        "join",
+        "private",
+        "invitations",
+        "lists",
+        "signed",
+        "news",
+    ];
     address.parts.first().is_some_and(|first| own.contains(&first.as_str()))
 }
 
@@ -35,13 +58,18 @@ pub(crate) fn answer(request: &PageRequest<'_>, visitor: &Visitor, sent: Sent) -
         (false, ["keys"]) => my_work::keys(request, visitor).map(Reply::Page),
         (false, ["acts"]) => my_work::acts(request, visitor).map(Reply::Page),
         (_, ["acts", word]) => act::page(request, visitor, word, sent).map(Reply::Page),
+        (false, ["signed"]) => signed::page(request, visitor).map(Reply::Page),
+        (_, ["news"]) => subscriptions::own(request, visitor, &sent),
+        (_, ["lists"]) => lists::answer(request, visitor, sent),
+        (false, ["lists", name @ ..]) => tables::answer(request, visitor, name, &sent),
+        (_, ["invitations"] | ["invitations", "print"]) => invitations::answer(request, visitor, &sent),
         (true, ["keys"]) => signing::new_passkey(request, visitor, &sent).map(Reply::Page),
         (true, ["sign"]) => signing::sign(request, visitor, &sent),
         (true, ["waiting"]) => review::page(request, visitor, &sent.record()?, None).map(Reply::Page),
         (false, ["waiting", id]) => signing::waiting(request, visitor, id),
         (true, ["waiting", id]) => signing::recall(request, visitor, id, &sent),
         (false, ["recorded", id]) => signing::recorded(request, id).map(Reply::Page),
-        (true, ["record-file"]) => Ok(Reply::File("act.record", sent.record()?.to_string())),
+        (true, ["record-file"]) => Ok(Reply::File("act.record".into(), sent.record()?.bytes())),
         (true, ["sign-out"]) => {
             Ok(Reply::Go { path: "/".into(), cookie: Some(visitor.workplace.sessions.close(&visitor.session)) })
         }

@@ -20,6 +20,12 @@ pub(crate) const LATEST: usize = 10;
 /// Among how many of all groups they are looked for.
 pub(crate) const LATEST_READ: usize = 60;
 
+/// The records that one request looks through for somebody's, about a tenth of a second of reading.
+pub(crate) const SCANNED_MAX: u64 = 10_000;
+
+/// What a search, a feed or such a look shows at once.
+pub(crate) const FOUND_MAX: usize = 50;
+
 /// Dates ahead on the first page.
 pub(crate) const DATES: usize = 8;
 

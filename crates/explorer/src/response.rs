@@ -36,6 +36,8 @@ pub(crate) fn send(status: StatusCode, text: String, form: Form) -> Response {
     let media_type = match form {
         Form::Page => "text/html; charset=utf-8",
         Form::Json => "application/json",
+        Form::Calendar => "text/calendar; charset=utf-8",
+        Form::Feed => "application/atom+xml",
     };
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));

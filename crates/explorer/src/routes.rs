@@ -23,29 +23,30 @@ use plenary_rpc::{
 use serde_json::value::RawValue;
 use tokio::time::timeout;
 
+use self::{history::History, permits::Permits};
 use crate::{
     about, api, asset,
     blocks::{self, block},
     contributions::{self, contribution},
     deliverables::{self, certificate, deliverable, dossier, provenance},
-    desk, group,
-    history::History,
-    home, limits,
+    desk, group, home, limits,
     meetings::{self, meeting},
-    network,
+    network, news,
     organizations::{self, organization},
     page::{Address, Form, OF_GROUP, PageError, PageRequest, Visitor, Workplace, request::params},
     participants::{self, participant},
-    permits::Permits,
     records::{self, receipt, record},
     registers,
     response::{refuse, send},
     rules::{self, rule},
+    search::{self, texts::Texts},
     tally::Tally,
     verify::{self, evidence},
 };
 
 mod forms;
+mod history;
+mod permits;
 
 /// How long a page may be waited for; people give up at about this time.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -60,6 +61,7 @@ pub struct Site {
     view: Arc<dyn View>,
     tally: Arc<Mutex<Tally>>,
     history: Arc<History>,
+    texts: Option<Arc<Texts>>,
 }
 
 /// The pages, to be merged with the routes of the interface: they answer to every address that no route has.
@@ -75,7 +77,7 @@ pub fn weight(path: &str) -> usize {
 }
 
 /// The page at an address: one line for each.
-fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
+fn page(request: &PageRequest<'_>, texts: Option<&Arc<Texts>>) -> Result<String, PageError> {
     match request.address.parts().as_slice() {
         ["deliverables", id, "positions"] => {
             Err(PageError::Moved(format!("{}#positions", request.paths.to("deliverables", id))))
@@ -105,6 +107,7 @@ fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         ["deliverables", id] => deliverable::page(request, id),
         ["deliverables", id, "provenance"] => provenance::page(request, id),
         ["deliverables", id, "certificate"] => certificate::page(request, id),
+        ["search"] => search::page(request, texts),
         ["verify"] => verify::page(request),
         ["records"] => records::page(request),
         ["records", id] => record::page(request, id),
@@ -124,6 +127,9 @@ fn source(request: &PageRequest<'_>) -> Result<Box<RawValue>, PageError> {
     }
     if let ["verify", digest] = request.address.parts().as_slice() {
         return evidence::answer(request, digest);
+    }
+    if let ["work", who] = request.address.parts().as_slice() {
+        return desk::my_work::for_programs(request, who);
     }
     let (method, own) = match request.address.parts().as_slice() {
         [] => ("node_getStatus", Params::new()),
@@ -212,12 +218,12 @@ impl Site {
         let context = Context::new(Arc::clone(&view));
         let public_url = public_url.map(|url| url.trim_end_matches('/').into());
         let (permits, tally, history) = (Permits::default(), Arc::default(), Arc::default());
-        Self { workplace: None, public_url, context, permits, view, tally, history }
+        Self { workplace: None, texts: None, public_url, context, permits, view, tally, history }
     }
 
     /// The same, in which people sign in and work.
     pub fn with(self, workplace: Workplace) -> Self {
-        Self { workplace: Some(Arc::new(workplace)), ..self }
+        Self { texts: Some(Arc::new(Texts::new(&workplace))), workplace: Some(Arc::new(workplace)), ..self }
     }
 
     /// All pages.
@@ -225,9 +231,9 @@ impl Site {
         Router::new().fallback(answer).with_state(self.clone())
     }
 
-    /// What is open to everybody also where the ledger is not: the way in, and the files that it needs.
+    /// What is open to everybody also where the ledger is not: the ways in, and the files that they need.
     pub fn entrance(&self) -> Router {
-        let paths = ["/sign-in", "/sign-in/{step}", "/assets/{name}"].into_iter();
+        let paths = ["/sign-in", "/sign-in/{step}", "/join", "/private/{*rest}", "/assets/{name}"].into_iter();
         paths.fold(Router::new(), |router, path| router.route(path, routing::any(answer))).with_state(self.clone())
     }
 
@@ -255,19 +261,20 @@ impl Site {
         let present = view.head()?.height;
         let asked = address.parameters.as_of.map(|height| Height::new(height).ok_or(PageError::Future)).transpose()?;
         match asked.filter(|height| *height != present) {
-            None => show(&PageRequest::begin(Reader::new(view), address, &self.tally)?),
+            None => show(&PageRequest::begin(Reader::new(view), address, &self.tally)?, self.texts.as_ref()),
             Some(height) => {
                 let past = self.history.at(&self.view, height)?;
                 // The count of the latest state does not apply to an earlier one.
-                show(&PageRequest::begin(Reader::new(past.as_ref()), address, &Mutex::default())?)
+                show(&PageRequest::begin(Reader::new(past.as_ref()), address, &Mutex::default())?, None)
             }
         }
     }
 }
 
-fn show(request: &PageRequest<'_>) -> Result<(String, Form), PageError> {
-    match request.address.form {
-        Form::Page => Ok((page(request)?, Form::Page)),
-        Form::Json => Ok((source(request)?.get().to_owned(), Form::Json)),
+fn show(request: &PageRequest<'_>, texts: Option<&Arc<Texts>>) -> Result<(String, Form), PageError> {
+    match (request.address.form, request.address.parts().as_slice()) {
+        (Form::Json, _) => Ok((source(request)?.get().to_owned(), Form::Json)),
+        (_, [name @ (news::CALENDAR | news::FEED)]) => news::file(request, name, None),
+        _ => Ok((page(request, texts)?, Form::Page)),
     }
 }

@@ -14,10 +14,20 @@ pub fn check(document: &[u8]) -> Result<Vec<Finding>, CheckError> {
 
 /// The same, for a document that may inflate to `budget` bytes.
 pub fn check_within(document: &[u8], budget: u64) -> Result<Vec<Finding>, CheckError> {
+    read(document, Report::new(budget)).map(Report::findings)
+}
+
+/// The text of a document as far as it can be read, without that of earlier versions in the file.
+pub fn text_of(document: &[u8]) -> Result<String, CheckError> {
+    let mut report = Report::new(INFLATED_MAX);
+    report.gathered = Some(String::new());
+    Ok(read(document, report)?.gathered.unwrap_or_default())
+}
+
+fn read(document: &[u8], mut report: Report) -> Result<Report, CheckError> {
     if BYTES_MAX < document.len() {
         return Err(CheckError::TooLong);
     }
-    let mut report = Report::new(budget);
     let head = document.get(..1_024.min(document.len())).unwrap_or_default();
     if document.starts_with(b"PK\x03\x04") {
         ooxml::check(document, &mut report)?;
@@ -26,7 +36,7 @@ pub fn check_within(document: &[u8], budget: u64) -> Result<Vec<Finding>, CheckE
     } else {
         check_text(document, &mut report);
     }
-    Ok(report.findings())
+    Ok(report)
 }
 
 /// What is to be looked at in a title, a name or a note, which stands at `place`.

@@ -36,12 +36,14 @@ pub enum CheckError {
 pub(crate) struct Report {
     findings: Vec<Finding>,
     budget: u64,
+    /// The text that was met, where that is asked for in place of findings.
+    pub(crate) gathered: Option<String>,
 }
 
 impl Report {
     /// No findings yet, for a document that may inflate to `budget` bytes.
     pub(crate) const fn new(budget: u64) -> Self {
-        Self { findings: Vec::new(), budget }
+        Self { findings: Vec::new(), budget, gathered: None }
     }
 
     /// What was found.
@@ -69,6 +71,9 @@ impl Report {
 
     /// Searches one piece of text.
     pub(crate) fn text(&mut self, place: &str, text: &str) {
+        if let Some(gathered) = &mut self.gathered {
+            return gathered.extend([text, "\n"]);
+        }
         for (kind, found) in pattern::search(text) {
             self.add(place, kind, found);
         }

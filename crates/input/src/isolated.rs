@@ -15,10 +15,18 @@ use std::{
     time::Duration,
 };
 
-use plenary_hygiene::{check::check, finding::Kind};
+use plenary_hygiene::{
+    check::{check, text_of},
+    finding::Kind,
+};
 use serde::de::DeserializeOwned;
 
-use crate::{error::InputError, sheet::Sheet};
+use crate::{
+    error::InputError,
+    list::{self, List},
+    sheet::Sheet,
+    words,
+};
 
 /// The name under which the program reads a file and does nothing else.
 const NAME: &str = "plenary-reader";
@@ -29,24 +37,44 @@ pub const FILE: &str = "the file";
 /// How long a file may take.
 const PATIENCE: Duration = Duration::from_secs(8);
 
+/// The most words of a document that are searched; a long standard has a fifth of these.
+const WORDS_MAX: usize = 30_000;
+
+/// The longest of them, in bytes: Chinese has no spaces, so that a clause is one word.
+const WORD_BYTES_MAX: usize = 256;
+
 /// One at a time, so that together they need no more memory than one.
 static TURN: Mutex<()> = Mutex::new(());
 
 /// The kinds of what should not be in a document, such as `e-mail`.
 pub fn findings(document: &[u8]) -> BTreeSet<String> {
-    ask(None, document).unwrap_or_else(|| [Kind::Unread.as_str().to_owned()].into())
+    ask(&["findings"], document).unwrap_or_else(|| [Kind::Unread.as_str().to_owned()].into())
 }
 
 /// The table with the heading `needed`.
 pub fn sheet(bytes: &[u8], needed: &str) -> Result<Sheet, InputError> {
-    ask(Some(needed), bytes).ok_or_else(|| InputError::new("the file cannot be read", "save it as CSV UTF-8"))?
+    ask(&["sheet", needed], bytes).ok_or_else(unread)?
 }
 
-fn ask<T: DeserializeOwned>(heading: Option<&str>, bytes: &[u8]) -> Option<T> {
+/// The lists on the sheets of a file.
+pub fn lists(bytes: &[u8]) -> Result<Vec<List>, InputError> {
+    ask(&["lists"], bytes).ok_or_else(unread)?
+}
+
+/// The words of a document, each once; none if it cannot be read.
+pub fn vocabulary(document: &[u8]) -> Option<Vec<String>> {
+    ask(&["vocabulary"], document)
+}
+
+fn unread() -> InputError {
+    InputError::new("the file cannot be read", "save it as CSV UTF-8")
+}
+
+fn ask<T: DeserializeOwned>(task: &[&str], bytes: &[u8]) -> Option<T> {
     let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
     // This path is the running program also once an upgrade has replaced its file.
     let mut command = Command::new("/proc/self/exe");
-    command.arg0(NAME).args(heading).env_clear().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+    command.arg0(NAME).args(task).env_clear().stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut child = command.spawn().ok()?;
     let written = child.stdin.take().map(|mut input| input.write_all(bytes));
     let output = child.wait_with_output().ok()?;
@@ -60,18 +88,28 @@ pub fn serve() -> Option<ExitCode> {
     arguments.next().filter(|name| name == NAME)?;
     // Where memory runs out, the system ends this process and not the node.
     drop(fs::write("/proc/self/oom_score_adj", "1000"));
-    let heading = arguments.next().and_then(|heading| heading.into_string().ok());
+    let task: Vec<String> = arguments.filter_map(|word| word.into_string().ok()).collect();
     let (done, outcome) = mpsc::channel();
-    thread::spawn(move || done.send(answer(heading.as_deref())));
+    thread::spawn(move || done.send(answer(&task)));
     Some(if matches!(outcome.recv_timeout(PATIENCE), Ok(Ok(()))) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn answer(heading: Option<&str>) -> io::Result<()> {
+fn answer(task: &[String]) -> io::Result<()> {
     let mut bytes = Vec::new();
     io::stdin().read_to_end(&mut bytes)?;
-    match heading {
-        Some(needed) => serde_json::to_writer(io::stdout(), &Sheet::read(Path::new(FILE), &bytes, needed))?,
-        None => {
+    match task.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
+        ["sheet", needed] => serde_json::to_writer(io::stdout(), &Sheet::read(Path::new(FILE), &bytes, needed))?,
+        ["lists"] => serde_json::to_writer(io::stdout(), &list::read(Path::new(FILE), &bytes))?,
+        ["vocabulary"] => {
+            let text = text_of(&bytes).map_err(io::Error::other)?;
+            let mut found = BTreeSet::new();
+            let new = text
+                .lines()
+                .flat_map(words::of)
+                .filter(|word| word.len() <= WORD_BYTES_MAX && found.insert(word.clone()));
+            serde_json::to_writer(io::stdout(), &new.take(WORDS_MAX).collect::<Vec<_>>())?;
+        }
+        _ => {
             let found = check(&bytes).map_err(io::Error::other)?;
             serde_json::to_writer(io::stdout(), &found.iter().map(|it| it.kind.as_str()).collect::<BTreeSet<_>>())?;
         }

@@ -4,11 +4,15 @@
 //! place, never by what stands there.
 
 pub mod attendance;
+pub mod cell;
 pub mod error;
+pub mod export;
 pub mod isolated;
+pub mod list;
 pub mod media_type;
 pub mod personal_data;
 pub mod random;
 pub mod saved;
 pub mod sheet;
 pub mod timezone;
+pub mod words;

@@ -42,32 +42,43 @@ impl Sheet {
     /// Reads the table with the heading `needed` from the bytes of the file at `path`.
     pub fn read(path: &Path, bytes: &[u8], needed: &str) -> Result<Self, InputError> {
         let wrong = |what: &str, remedy: &str| InputError::new(format!("{} {what}", path.display()), remedy);
-        let again = "save it as XLSX without a password, or as CSV UTF-8";
-        let found = if bytes.starts_with(b"PK\x03\x04") {
-            let sheets = workbook(bytes).map_err(|_| wrong("is no XLSX workbook that can be read", again))?;
-            let mut tables: Vec<Self> = sheets.into_iter().filter_map(|rows| Self::below(rows, needed)).collect();
-            if 1 < tables.len() {
-                return Err(wrong("has such a table on several sheets", "save the one that is meant by itself"));
-            }
-            tables.pop()
-        } else if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-            return Err(wrong("is a workbook of Excel 97, or has a password", again));
-        } else {
-            let text =
-                saved::decode(bytes).map_err(|error| wrong(&format!("cannot be read: {error}"), SavedError::REMEDY))?;
-            let found = SEPARATORS.into_iter().find_map(|separator| Self::below(lines(&text, separator)?, needed));
-            // A quotation mark that nothing closes would make one cell of all rows below it.
-            if found.is_some() && !text.matches('"').count().is_multiple_of(2) {
-                return Err(wrong("has a quotation mark that is not closed", "close it, or take it out"));
-            }
-            found
-        };
-        found.ok_or_else(|| wrong(&format!("has no column {needed}"), &format!("write {needed} above that column")))
+        let mut tables = Self::find(path, bytes, &|headings| headings.values().any(|cell| word(cell) == needed))?;
+        if 1 < tables.len() {
+            return Err(wrong("has such a table on several sheets", "save the one that is meant by itself"));
+        }
+        tables
+            .pop()
+            .ok_or_else(|| wrong(&format!("has no column {needed}"), &format!("write {needed} above that column")))
     }
 
-    fn below(mut rows: Rows, needed: &str) -> Option<Self> {
+    /// The table of each sheet that has a row which `are_headings` takes.
+    pub(crate) fn find(
+        path: &Path,
+        bytes: &[u8],
+        are_headings: &dyn Fn(&Cells) -> bool,
+    ) -> Result<Vec<Self>, InputError> {
+        let wrong = |what: &str, remedy: &str| InputError::new(format!("{} {what}", path.display()), remedy);
+        let again = "save it as XLSX without a password, or as CSV UTF-8";
+        if bytes.starts_with(b"PK\x03\x04") {
+            let sheets = workbook(bytes).map_err(|_| wrong("is no XLSX workbook that can be read", again))?;
+            return Ok(sheets.into_iter().filter_map(|rows| Self::below(rows, are_headings)).collect());
+        }
+        if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+            return Err(wrong("is a workbook of Excel 97, or has a password", again));
+        }
+        let text =
+            saved::decode(bytes).map_err(|error| wrong(&format!("cannot be read: {error}"), SavedError::REMEDY))?;
+        let found = SEPARATORS.into_iter().find_map(|separator| Self::below(lines(&text, separator)?, are_headings));
+        // A quotation mark that nothing closes would make one cell of all rows below it.
+        if found.is_some() && !text.matches('"').count().is_multiple_of(2) {
+            return Err(wrong("has a quotation mark that is not closed", "close it, or take it out"));
+        }
+        Ok(found.into_iter().collect())
+    }
+
+    fn below(mut rows: Rows, are_headings: &dyn Fn(&Cells) -> bool) -> Option<Self> {
         while let Some((_, headings)) = rows.pop_first() {
-            if headings.values().any(|cell| word(cell) == needed) {
+            if are_headings(&headings) {
                 // A printed table repeats them on each page.
                 rows.retain(|_, cells| *cells != headings);
                 return Some(Self { headings, rows });
@@ -101,6 +112,13 @@ fn lines(text: &str, separator: u8) -> Option<Rows> {
     Some(rows)
 }
 
+/// A cell as text; a workbook keeps a date as a number of days.
+fn written(cell: &Data) -> String {
+    let Data::DateTime(time) = cell else { return cell.to_string() };
+    let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
+    format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}").trim_end_matches(" 00:00:00").to_owned()
+}
+
 /// The sheets that a workbook shows, cell by cell: one cell far out must not cost the memory of all between.
 fn workbook(bytes: &[u8]) -> Result<Vec<Rows>, XlsxError> {
     let too_large = || io::Error::from(io::ErrorKind::FileTooLarge);
@@ -118,7 +136,7 @@ fn workbook(bytes: &[u8]) -> Result<Vec<Rows>, XlsxError> {
         };
         let mut rows = Rows::new();
         while let Some(cell) = cells.next_cell()? {
-            let ((row, column), text) = (cell.get_position(), Data::from(cell.get_value().clone()).to_string());
+            let ((row, column), text) = (cell.get_position(), written(&cell.get_value().clone().into()));
             // Many cells may name one long text.
             left = left.checked_sub(u64::try_from(text.len()).unwrap_or(u64::MAX)).ok_or_else(too_large)?;
             put(&mut rows, (u64::from(row).saturating_add(1), column), &text);

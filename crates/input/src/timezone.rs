@@ -69,6 +69,11 @@ pub fn instant(name: &str, local: &str) -> Result<Moment, InputError> {
     moment(&stamp.to_string())
 }
 
+/// The last second of a day in a zone.
+pub fn end_of(name: &str, day: plenary_core::Date) -> Result<Moment, InputError> {
+    instant(name, &format!("{day} 23:59:59"))
+}
+
 /// A text whose date at the beginning is written like `2017-10-17`, if that has one reading; `7/6/2017` has two.
 pub fn dashed(text: &str) -> String {
     let dashed = ["%Y/%m/%d", "%d.%m.%Y", "%d %B %Y", "%d %b %Y", "%B %d, %Y"].into_iter().find_map(|form| {

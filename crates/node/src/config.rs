@@ -34,6 +34,15 @@ use crate::{
 /// The file's name in a node's home.
 pub const FILE_NAME: &str = "node.toml";
 
+/// Settings that are nothing without another one.
+const NEEDS: [(&str, &str); 5] = [
+    ("vault.folder", "vault.organization"),
+    ("vault.shared_with", "vault.organization"),
+    ("mail.server", "vault.organization"),
+    ("mail.server", "mail.from"),
+    ("mail.server", "mail.sender"),
+];
+
 /// What a node takes from its settings.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
@@ -54,6 +63,8 @@ pub struct Config {
     pub ops: OpsConfig,
     /// The vault that the node is entrusted with, if any.
     pub vault: VaultConfig,
+    /// The mail that it sends, if any.
+    pub mail: MailConfig,
 }
 
 /// How the node talks to members.
@@ -75,6 +86,8 @@ pub struct WebConfig {
     /// The group that is meant where the ledger has several and none is named.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<Text<Name>>,
+    /// Where people reach the nodes of other organisations.
+    pub sites: BTreeMap<String, String>,
 }
 
 /// How the node talks to other nodes.
@@ -123,6 +136,29 @@ pub struct VaultConfig {
     pub folder: PathBuf,
     /// To whom pages show its names.
     pub readers: Visibility,
+    /// The parent group, if its validators may copy the vault.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shared_with: Option<Text<Name>>,
+}
+
+/// The mail that a node with a vault sends.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct MailConfig {
+    /// The server that takes it; without one there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub server: Option<String>,
+    /// Whom it comes from.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The file with the user and the password.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub credentials: Option<PathBuf>,
+    /// The one node that sends notices and reminders.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sender: Option<Text<Name>>,
+    /// The addresses of organisations.
+    pub organizations: BTreeMap<String, String>,
 }
 
 /// What is said of settings outside of the file.
@@ -280,8 +316,8 @@ impl Settings {
         if !is_said("name") {
             return unset("name");
         }
-        if is_said("vault.folder") && !is_said("vault.organization") {
-            return unset("vault.organization");
+        if let Some((_, needed)) = NEEDS.into_iter().find(|(name, needed)| is_said(name) && !is_said(needed)) {
+            return unset(needed);
         }
         check_ports(&values)?;
         let config = nested(&values).try_into().map_err(|error: toml::de::Error| ConfigError::Content {
@@ -473,6 +509,12 @@ fn outer(setting: &Setting, text: &str, place: &ValueSource) -> Result<Value, Co
 }
 
 fn wrong(setting: &Setting, found: String, place: ValueSource) -> ConfigError {
+    // It may have a password in it.
+    let found = if setting.kind == Kind::MailServer {
+        found.rsplit_once('@').map_or_else(|| found.clone(), |(_, host)| format!("…@{host}"))
+    } else {
+        found
+    };
     ConfigError::Value { name: setting.name, found, place, form: setting.kind }
 }
 
@@ -526,9 +568,20 @@ mod tests {
 
     #[test]
     fn the_table_and_the_fields_are_the_same() {
-        let full = ["name", "public_url", "proxy", "group", "organization"]
-            .iter()
-            .fold(reference(), |text, key| text.replace(&format!("\n# {key} = "), &format!("\n{key} = ")));
+        let full = [
+            "name",
+            "public_url",
+            "proxy",
+            "group",
+            "organization",
+            "shared_with",
+            "server",
+            "from",
+            "credentials",
+            "sender",
+        ]
+        .iter()
+        .fold(reference(), |text, key| text.replace(&format!("\n# {key} = "), &format!("\n{key} = ")));
         let config = read(&full).unwrap();
         let table = Table::try_from(&config).unwrap();
         let inner = |(name, value): (&String, &Value)| match value.as_table() {

@@ -34,6 +34,14 @@ pub enum NodeError {
         "node.toml: the name {0:?} cannot stand in a record, and erasures in the vault are acknowledged under it\n  do: use 1 to 40 lower-case letters, digits and hyphens"
     )]
     Nameless(String),
+    /// Mail cannot be sent.
+    #[error(
+        "{0}\n  do: correct [mail] in node.toml; the file of mail.credentials has the user and the password, a line each, and mode 0600"
+    )]
+    Mail(String),
+    /// The files of invitations, subscriptions and mail cannot be used.
+    #[error(transparent)]
+    Office(#[from] plenary_office::error::OfficeError),
     /// The folder of documents cannot be used.
     #[error("{0}\n  do: check the folder and its permissions")]
     Shelf(#[from] plenary_shelf::ShelfError),

@@ -90,6 +90,11 @@ impl Home {
         self.0.join("pending")
     }
 
+    /// The mail that is owed, what members subscribe to, and privacy notices; no name or address.
+    pub fn office(&self) -> PathBuf {
+        self.0.join("office")
+    }
+
     /// The synthetic people as whom anybody may sign in to a demonstration.
     pub fn guests(&self) -> PathBuf {
         self.0.join("guests")

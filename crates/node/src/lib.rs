@@ -13,6 +13,7 @@ pub mod error;
 pub mod home;
 pub mod log;
 mod node;
+mod office;
 mod opening;
 pub mod operations;
 mod peers;
@@ -24,6 +25,7 @@ mod validators;
 mod vault;
 mod view;
 
+pub use office::check_mail;
 pub use opening::{
     Mode,
     rebuild::{Listener, Progress, quietly},

@@ -39,6 +39,7 @@ use crate::{
         beginning::{replica_config, replica_start},
         rejoining::Rejoining,
     },
+    office::{self, OtherOffices},
     opening::{Mode, OpenedHome, OpenedJournal},
     operations::{admin, backup, monitoring, publication::KeyPublication, supervisor::Supervisor},
     shared::{Shared, Submit, statement::Statement, status::Trouble},
@@ -104,14 +105,19 @@ async fn work(
     let entrusted = Entrusted { vault, attestor: attestor(home, &opened, &schedule)? };
     let (node, submit) = share(&opened, store, (schedule, entries), journal.trouble.clone())?;
     let shared = Arc::clone(&node.shared);
-    let router = routes::all(&node, home, &opened.config)?;
+    let (office, mailer) = office::open(node.clone(), home, config, web.port())?;
     let (net, mut events) = start_network(&opened, &shared)?;
     let requests = events.documents();
+    let exchange =
+        Arc::new(DocumentExchange::new(net.clone(), Arc::clone(&node.documents), node.clone(), Arc::clone(&office)));
+    let others = Arc::new(OtherOffices::new(Arc::clone(&shared), Arc::clone(&exchange)));
+    let router = routes::all(&node, home, config, (Arc::clone(&office), others.clone()))?;
     let (witnesses, replies) = Witnesses::new(Arc::clone(&shared), runtime::Handle::current());
     let sources = Sources { net: events, submit, witnesses: replies, stop: stop.clone() };
     let signing = (home.clone(), opened.keys, journal);
-    let ended = start_loop(&shared, (net.clone(), witnesses), signing, sources)?;
-    let mut tasks = start_tasks(&node, (net, requests), entrusted, &stop);
+    let ended = start_loop(&shared, (net, witnesses), signing, sources)?;
+    let mut tasks = start_tasks(&node, (exchange, requests), entrusted, &stop);
+    office::start(&mut tasks, node.clone(), (office, mailer), others);
     tasks.spawn(KeyPublication::new(home.clone(), Arc::clone(&shared), node.clone()).run(stop.clone()));
     tasks.spawn(server::serve(watched, monitoring::router(Arc::clone(&node)), ops_hosts, stopped(stop.clone())));
     let serving = admin::serve(orders, order, backup::ledger_writer(Arc::clone(&shared), stop.clone()));
@@ -196,12 +202,11 @@ fn attestor(home: &Home, opened: &OpenedHome, schedule: &Schedule) -> Result<Opt
 /// Starts what works beside the loop until the node stops; `requests` are those of other nodes for documents.
 fn start_tasks(
     node: &Arc<NodeView>,
-    (net, requests): (Handle, Option<mpsc::Receiver<NetEvent>>),
+    (exchange, requests): (Arc<DocumentExchange>, Option<mpsc::Receiver<NetEvent>>),
     entrusted: Entrusted,
     stop: &watch::Receiver<bool>,
 ) -> JoinSet<()> {
     let (documents, shared) = (&node.documents, &node.shared);
-    let exchange = Arc::new(DocumentExchange::new(net, Arc::clone(documents), node.clone()));
     let attestations =
         entrusted.attestor.map(|attestor| Attestations::new(attestor, Arc::clone(documents), node.clone()));
     let mut tasks = JoinSet::new();

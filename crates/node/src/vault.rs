@@ -328,7 +328,7 @@ fn replaced(
 /// What a record commits this person's fields to, if it is of a type that does.
 fn commitments(record: &Record, pid: &Pid) -> Vec<Digest> {
     let named = match RecordType::parse(&record.record_type) {
-        Some(RecordType::PARTICIPANT_ENROLL) => record.body.get("pid"),
+        Some(RecordType::PARTICIPANT_ENROLL | RecordType::PARTICIPANT_JOIN) => record.body.get("pid"),
         Some(RecordType::PARTICIPANT_RECTIFY) => record.body.get("participant"),
         Some(_) | None => None,
     };

@@ -5,12 +5,13 @@
 
 use std::sync::LazyLock;
 
-use plenary_core::Digest;
+use plenary_core::{Digest, Outcome, RecordFile};
+use plenary_procedure::state::Noun;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
-    answer::{Dossier, Named, Page},
+    answer::{Dossier, Group, Named, Page},
     fault::Fault,
     methods::{self, Arguments, Handler, Method, deliverable},
     reason::Reason,
@@ -39,6 +40,50 @@ impl<'a> Reader<'a> {
     /// A reader of `view`.
     pub const fn new(view: &'a dyn View) -> Self {
         Self { view }
+    }
+
+    /// What it reads.
+    pub const fn view(&self) -> &'a dyn View {
+        self.view
+    }
+
+    /// The state of a subject, such as `fg-dlt/group`, if it is recorded and of that kind.
+    pub fn state<T: Noun>(&self, subject: &str) -> Result<Option<T>, Fault> {
+        Ok(methods::subjects::state(self.view, subject)?.map(|(_, state)| state))
+    }
+
+    /// What a list holds, page by page until `most` are there; and whether it has more.
+    pub fn walk<T: DeserializeOwned>(
+        &self,
+        method: &str,
+        mut params: Params,
+        most: usize,
+    ) -> Result<(Vec<T>, bool), Fault> {
+        params.insert("limit".to_owned(), crate::limits::PAGE_MAX.into());
+        let mut items = Vec::new();
+        loop {
+            let page: Page<T> = self.ask(method, &params)?;
+            items.extend(page.items);
+            match page.next_cursor {
+                Some(cursor) if items.len() < most => params.insert("cursor".to_owned(), cursor.into()),
+                next => return Ok((items, next.is_some())),
+            };
+        }
+    }
+
+    /// All of one kind that a group has.
+    pub fn all<T: Named + DeserializeOwned>(&self, group: &str) -> Result<Vec<T>, Fault> {
+        Ok(self.walk(T::LIST, Params::from_iter([("group".to_owned(), group.into())]), usize::MAX)?.0)
+    }
+
+    /// All groups.
+    pub fn groups(&self) -> Result<Vec<Group>, Fault> {
+        Ok(self.walk("group_list", Params::new(), usize::MAX)?.0)
+    }
+
+    /// The record whose entry has this index in the log; none if that is the ledger's own.
+    pub fn entry(&self, index: u64) -> Result<Option<(RecordFile, Outcome)>, Fault> {
+        Ok(self.view.entry(index)?.and_then(|entry| methods::ledger::record::read_entry(&entry)))
     }
 
     /// What a method answers, as it would be sent.

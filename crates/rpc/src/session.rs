@@ -73,10 +73,9 @@ pub struct Sessions {
 impl Sessions {
     /// The sessions of the node of this name, which people reach at `public_url`.
     pub fn new(view: Arc<dyn View>, node: &str, public_url: Option<&str>) -> io::Result<Self> {
-        let origin = |url: &str| url.trim_end_matches('/').trim_end_matches(":443").to_ascii_lowercase();
         // Cookies know no ports, and several nodes may share a host.
         let cookie = format!("__Host-plenary-{:.8}", Digest::of(node.as_bytes()).to_hex());
-        let (challenges, public_origin) = (Challenges::new(view.ledger().id())?, public_url.map(origin));
+        let (challenges, public_origin) = (Challenges::new(view.ledger().id())?, public_url.map(origin_of));
         Ok(Self { context: Context::new(view), challenges, public_origin, cookie, open: Mutex::default() })
     }
 
@@ -177,6 +176,11 @@ impl Sessions {
         let (_, secret) = cookies.find(|(name, _)| *name == self.cookie)?;
         self.all().get(&Digest::of(secret.as_bytes())).filter(|it| it.begun.elapsed() < limits::SESSION_TIME).cloned()
     }
+}
+
+/// The address of a site as a browser names its origin.
+pub fn origin_of(url: &str) -> String {
+    url.trim_end_matches('/').trim_end_matches(":443").to_ascii_lowercase()
 }
 
 fn text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {

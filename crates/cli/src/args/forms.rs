@@ -13,6 +13,9 @@ pub struct FormArgs {
     /// Print the form, filled in as an example
     #[arg(long)]
     pub example: bool,
+    /// What the example has in a field; may be given several times
+    #[arg(long = "set", value_name = "FIELD=VALUE", requires = "example")]
+    pub values: Vec<String>,
     /// When it happened, such as 2017-10-19T15:00:00Z [default: now]
     #[arg(long, value_name = "TIME")]
     pub at: Option<String>,

@@ -254,11 +254,15 @@ pub enum RecordVerb {
     Sign {
         /// The record file
         file: PathBuf,
+        /// More of them; a passphrase is asked for once
+        more: Vec<PathBuf>,
     },
     /// Send a record file that all its signers have signed
     Submit {
         /// The record file
         file: PathBuf,
+        /// More of them, which are sent one after the other
+        more: Vec<PathBuf>,
     },
     /// Leave a record with the nodes, for who has to sign it next
     Deposit {

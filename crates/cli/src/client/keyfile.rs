@@ -111,13 +111,26 @@ impl KeyFile {
         self.sign_for(NAMESPACE, line, may_ask)
     }
 
+    /// Signs the lines of several records; `ssh-keygen` gets them as files, and so asks for the passphrase once.
+    pub fn sign_all(&self, lines: &[&[u8]], may_ask: bool) -> Result<Vec<String>, Problem> {
+        if lines.len() < 2 || !may_ask || self.is_unattended() {
+            return lines.iter().map(|line| self.sign(line, may_ask)).collect();
+        }
+        let folder = tempfile::tempdir().map_err(|error| Problem::file(env::temp_dir(), error))?;
+        let failed = |error| Problem::file(folder.path(), error);
+        let files: Vec<PathBuf> = (0..lines.len()).map(|at| folder.path().join(at.to_string())).collect();
+        files.iter().zip(lines).try_for_each(|(file, line)| fs::write(file, line)).map_err(failed)?;
+        self.sign_by_ssh_keygen(NAMESPACE, b"", &files)?;
+        files.iter().map(|file| fs::read_to_string(file.with_extension("sig")).map_err(failed)).collect()
+    }
+
     /// Signs a text for another purpose than a record.
     pub fn sign_for(&self, namespace: &'static str, text: &[u8], may_ask: bool) -> Result<String, Problem> {
         match &self.hold {
             Hold::Memory(secret) => signature::sign(secret, text, namespace)
                 .map_err(|_| Problem::Defect("a signature could not be written")),
             Hold::Protected if !may_ask => Err(KeyProblem::Passphrase { path: self.path.clone() }.into()),
-            Hold::Protected | Hold::Elsewhere => self.sign_by_ssh_keygen(namespace, text),
+            Hold::Protected | Hold::Elsewhere => self.sign_by_ssh_keygen(namespace, text, &[]),
         }
     }
 
@@ -134,12 +147,12 @@ impl KeyFile {
         Ok(Some(copy))
     }
 
-    fn sign_by_ssh_keygen(&self, namespace: &str, text: &[u8]) -> Result<String, Problem> {
+    fn sign_by_ssh_keygen(&self, namespace: &str, text: &[u8], files: &[PathBuf]) -> Result<String, Problem> {
         let failed = |said: String| KeyProblem::SshKeygen { task: "sign", said };
         let tidy = self.tidy_copy().map_err(|error| failed(error.to_string()))?;
         let mut command = Command::new("ssh-keygen");
         command.args(["-q", "-Y", "sign", "-n", namespace, "-f"]);
-        command.arg(tidy.as_ref().map_or(self.path.as_path(), NamedTempFile::path));
+        command.arg(tidy.as_ref().map_or(self.path.as_path(), NamedTempFile::path)).args(files);
         // With the text on its input and DISPLAY set it would ask in a window, for which there may be no program.
         if env::var_os("SSH_ASKPASS_REQUIRE").is_none() && File::open("/dev/tty").is_ok() {
             command.env("SSH_ASKPASS_REQUIRE", "never");
@@ -239,7 +252,7 @@ mod tests {
         assert!(!key.public().to_string().contains("example"), "the comment stays in the file");
         let line = b"{\"a\":1}\n";
         let ours = key.sign(line, false).unwrap();
-        let theirs = key.sign_by_ssh_keygen(NAMESPACE, line).unwrap();
+        let theirs = key.sign_by_ssh_keygen(NAMESPACE, line, &[]).unwrap();
         assert_eq!(ours, theirs);
         assert!(Signature::parse(&ours, NAMESPACE).unwrap().verify(line, NAMESPACE).is_ok());
     }
@@ -305,7 +318,7 @@ mod tests {
             fs::write(&path, &saved).unwrap();
             let (key, expected) = (KeyFile::open(&path).unwrap(), made.sign(b"x", false).unwrap());
             assert_eq!(key.sign(b"x", false).unwrap(), expected);
-            assert_eq!(key.sign_by_ssh_keygen(NAMESPACE, b"x").unwrap(), expected);
+            assert_eq!(key.sign_by_ssh_keygen(NAMESPACE, b"x", &[]).unwrap(), expected);
         }
         let exported = Command::new("ssh-keygen").args(["-e", "-f"]).arg(path.with_extension("pub")).output().unwrap();
         assert_eq!(openssh::read_public(str::from_utf8(&exported.stdout).unwrap()).as_ref(), Some(made.public()));

@@ -20,7 +20,7 @@ use crate::{
         Options,
         values::{parse, parse_role},
     },
-    client::{machine::Machine, started},
+    client::{machine::Machine, remembered::Remembered, started},
     problem::Problem,
 };
 
@@ -86,9 +86,14 @@ impl Settings {
             let node = started::node_of(&started::network(machine)?)?;
             started::process(&node).and_then(|_| Some(reached(config::Config::read(&node).ok()?.web.listen)))
         };
+        let remembered = Remembered::read(typed, machine);
+        let node =
+            node.or(file.node).or_else(started).or_else(|| remembered.node.clone()).unwrap_or_else(|| NODE.to_owned());
+        let usual = remembered.at(&node, group.as_deref());
+        let (key, group) = (key.or(usual.key), group.or(usual.group));
         Ok(Self {
             home: home(typed.home.as_deref(), machine)?,
-            node: node.or(file.node).or_else(started).unwrap_or_else(|| NODE.to_owned()),
+            node,
             key: key.map(|path| machine.path(&path)).transpose()?,
             group: group.map(|name| parse("the group", &name)).transpose()?,
             role: role.map(|word| parse_role("--as", &word)).transpose()?,

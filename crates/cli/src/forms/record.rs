@@ -28,11 +28,30 @@ pub fn run(
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
     let Some(path) = args.form.as_ref().filter(|_| !args.example) else {
-        screen.file("example", &example(record_type))?;
+        screen
+            .file("example", &args.values.iter().try_fold(example(record_type), |form, value| fill(&form, value))?)?;
         return screen.done(&format!("{} FORM.toml    (the example with your content)", commands::line(record_type)));
     };
     let body = form::read(record_type, path, &mut |path| document::read(path, session, screen))?;
     write((record_type, body), args, session, screen)
+}
+
+/// A form with `FIELD=VALUE` in place of what it has in that field.
+pub fn fill(form: &str, typed: &str) -> Result<String, Problem> {
+    let (field, value) = typed.split_once('=').unwrap_or((typed, ""));
+    let (start, mut lines) =
+        (format!("{field} = "), form.lines().take_while(|line| !line.trim_start_matches("# ").starts_with('[')));
+    let Some((line, example)) =
+        lines.find_map(|line| Some((line, line.trim_start_matches("# ").strip_prefix(&start)?)))
+    else {
+        return Err(Problem::usage(format!("the form has no field {field:?}"), "look at it with --example alone"));
+    };
+    let value = match (example.chars().next(), toml::Value::from(value)) {
+        (Some('"'), text) => text.to_string(),
+        (Some('['), text) => format!("[{text}]"),
+        _ => value.to_owned(),
+    };
+    Ok(form.replacen(&format!("\n{line}\n"), &format!("\n{start}{value}\n"), 1))
 }
 
 /// Signs and sends a record with this body, or passes it on.

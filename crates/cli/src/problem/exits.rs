@@ -41,6 +41,8 @@ pub(super) fn of_node(error: &NodeError) -> Exit {
         | NodeError::UnknownPeer(_)
         | NodeError::Entry(_)
         | NodeError::Nameless(_)
+        | NodeError::Mail(_)
+        | NodeError::Office(_)
         | NodeError::WrongKey { .. }
         | NodeError::Listen { .. }
         | NodeError::PublicUrl(_) => Exit::Configuration,

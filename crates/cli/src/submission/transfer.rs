@@ -200,7 +200,7 @@ pub fn ask<T>(
 }
 
 /// The reader's name in a query: a participant with the group, or an organisation.
-fn reader(session: &Session<'_>) -> Result<String, Problem> {
+pub fn reader(session: &Session<'_>) -> Result<String, Problem> {
     let key = session.key()?;
     let mut who = session.settings.who.clone();
     for capacity in [Capacity::Participant, Capacity::Secretariat, Capacity::Parent, Capacity::Organization] {

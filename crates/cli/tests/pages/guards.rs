@@ -1,15 +1,20 @@
 //! What a session does not open, tried with requests that no honest page would make.
 
-use std::{fs, process::Command, sync::MutexGuard};
+use std::{fs, sync::MutexGuard};
 
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use plenary_procedure::record::RecordType;
 use plenary_tests::passkey::Authenticator;
 use tempfile::TempDir;
 
-use crate::{Demo, alone, pages::person::Person, plenary, state, text};
-
-type Fields = Vec<(&'static str, String)>;
+use crate::{
+    Demo, alone,
+    pages::{
+        client::{Client, between, comes, has_status, line, signed},
+        person::Person,
+    },
+    plenary, state,
+};
 
 const REGISTER: [(&str, &str); 2] = [("meeting", "2"), ("mode", "remote")];
 const DELEGATE: usize = 0;
@@ -22,46 +27,6 @@ struct Stage {
     _alone: MutexGuard<'static, ()>,
 }
 
-/// A guest's requests.
-#[derive(Clone)]
-struct Client {
-    site: String,
-    member: String,
-    passkey: Authenticator,
-    cookie: String,
-    token: String,
-    headers: Vec<String>,
-}
-
-fn between<'a>(text: &'a str, before: &str, after: &str) -> &'a str {
-    text.split_once(before).unwrap_or_else(|| panic!("{before}: {text}")).1.split(after).next().unwrap()
-}
-
-fn line(page: &str) -> String {
-    let entities = [("&#34;", "\""), ("&#60;", "<"), ("&#62;", ">")];
-    entities.iter().fold(between(page, "<pre id=\"line\">", "</pre>").to_owned(), |text, (entity, sign)| {
-        text.replace(entity, sign)
-    })
-}
-
-#[track_caller]
-fn has_status(answer: &str, status: u16) {
-    assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");
-}
-
-fn signed(passkey: &Authenticator, text: &str) -> Fields {
-    let made = passkey.assert(text.as_bytes());
-    let parts =
-        [("authenticator", made.authenticator_data), ("client", made.client_data), ("signature", made.signature)];
-    parts.map(|(name, bytes)| (name, BASE64_STANDARD.encode(bytes))).into()
-}
-
-/// Asks until something has come about that other nodes bring about; each time takes a process.
-#[track_caller]
-fn comes(mut has_come: impl FnMut() -> bool) {
-    assert!((0..10_000).any(|_| has_come()), "it never came");
-}
-
 impl Stage {
     fn new() -> Self {
         let (_alone, folder) = (alone(), tempfile::tempdir().unwrap());
@@ -72,17 +37,8 @@ impl Stage {
         let site = self.demo.node(self.folder.path(), node).replace("127.0.0.1", "localhost");
         let guests = fs::read_to_string(state(self.folder.path()).join("nodes/secretariat/guests")).unwrap();
         let member = guests.lines().nth(guest).unwrap().split(' ').nth(2).unwrap().to_owned();
-        let mut passkey = Authenticator::of(&format!("{node}/{guest}@localhost"));
-        passkey.origin.clone_from(&site);
-        let mut fields = vec![("member", member.clone()), ("public", BASE64_STANDARD.encode(passkey.point()))];
-        let mut it = Client {
-            headers: vec![format!("Origin: {site}")],
-            site,
-            member,
-            passkey,
-            cookie: String::new(),
-            token: String::new(),
-        };
+        let mut it = Client::at(&site, &member, &format!("{node}/{guest}"));
+        let mut fields = vec![("member", member), ("public", BASE64_STANDARD.encode(it.passkey.point()))];
         it.token = it.challenge();
         let line = line(&it.post("/sign-in/passkey", &fields));
         fields.push(("signed", between(&line, "\"signed\":\"", "\"").to_owned()));
@@ -96,8 +52,7 @@ impl Stage {
             entered.contains("set-cookie: __Host-") && entered.contains("Secure; HttpOnly; SameSite=Lax"),
             "{entered}"
         );
-        it.cookie = between(&entered, "set-cookie: ", ";").to_owned();
-        it.token = between(&it.get("me"), "name=\"token\" value=\"", "\"").to_owned();
+        it.enter(&entered);
         it
     }
 
@@ -108,52 +63,6 @@ impl Stage {
         for verb in ["stop", "start"] {
             assert!(plenary(home).args(["testnet", verb, node]).output().unwrap().status.success());
         }
-    }
-}
-
-impl Client {
-    fn curl(&self, page: &str, more: &[String]) -> String {
-        let group = if page.starts_with('/') { "" } else { "/groups/fg-demo/" };
-        let mut curl = Command::new("curl");
-        curl.args(["-sSi", "-H", &format!("Cookie: {}", self.cookie), &format!("{}{group}{page}", self.site)])
-            .args(more);
-        text(&curl.args(self.headers.iter().flat_map(|header| ["-H", header])).output().unwrap())
-    }
-
-    fn get(&self, page: &str) -> String {
-        self.curl(page, &[])
-    }
-
-    fn post(&self, page: &str, fields: &[(&str, impl AsRef<str>)]) -> String {
-        let fields = fields.iter().map(|(name, value)| (*name, value.as_ref())).chain([("token", self.token.as_str())]);
-        self.curl(
-            page,
-            &fields
-                .flat_map(|(name, value)| ["--data-urlencode".to_owned(), format!("{name}={value}")])
-                .collect::<Vec<_>>(),
-        )
-    }
-
-    fn challenge(&self) -> String {
-        self.get("/sign-in/challenge").lines().last().unwrap().to_owned()
-    }
-
-    fn with(&self, headers: &[&str]) -> Self {
-        Self { headers: headers.iter().map(ToString::to_string).collect(), ..self.clone() }
-    }
-
-    /// What the page of an act sends once it is signed.
-    fn prepared(&self, act: &str, fields: &[(&str, &str)]) -> Fields {
-        let line = line(&self.post(&format!("acts/{act}"), fields));
-        [vec![("record", line.clone())], signed(&self.passkey, &line)].concat()
-    }
-
-    fn act(&self, act: &str, fields: &[(&str, &str)]) -> String {
-        self.post("sign", &self.prepared(act, fields))
-    }
-
-    fn is_registered(&self) -> bool {
-        self.get("me").contains("you are registered")
     }
 }
 
@@ -280,24 +189,12 @@ fn a_script_in_any_field_stays_text(clients: &[Client]) {
 }
 
 fn a_session_ends_by_signing_out_and_with_its_key(stage: &Stage, it: &Client) {
-    let (mut second, who) = (Client { token: it.challenge(), ..it.clone() }, it.member.rsplit('/').next().unwrap());
-    second.passkey.namespace = "plenary-read";
-    let text = format!(
-        "plenary-read/v1\nledger {}\nnode {}\nPOST /sign-in\nchallenge {}\n",
-        stage.demo.ledger,
-        &it.site[7..],
-        second.token
-    );
-    let form = [
-        signed(&second.passkey, &text),
-        vec![("handle", BASE64_STANDARD.encode(who)), ("next", "//other.example".into())],
-    ]
-    .concat();
+    let (mut second, who) = (it.clone(), it.who());
+    let form = [second.signing_in(&stage.demo.ledger), vec![("next", "//other.example".into())]].concat();
     let entered = second.post("/sign-in", &form);
     assert!(entered.contains("location: /groups/fg-demo/me"), "{entered}");
     has_status(&second.post("/sign-in", &form), 422);
-    second.cookie = between(&entered, "set-cookie: ", ";").to_owned();
-    second.token = between(&second.get("me"), "name=\"token\" value=\"", "\"").to_owned();
+    second.enter(&entered);
     has_status(&second.post("sign-out", &REGISTER), 303);
     has_status(&second.get("me"), 303);
     has_status(&it.act("key.revoke", &[("who", who), ("key", &it.passkey.key()), ("reason", "lost")]), 303);

@@ -3,9 +3,11 @@
 //! axe-core finds nothing against WCAG 2.2 AA, also once a file has its verdict
 //! and on the verifier's page in one file.
 
+mod client;
 mod files;
 mod guards;
 mod keyboard;
+mod office;
 mod person;
 mod pictures;
 mod work;

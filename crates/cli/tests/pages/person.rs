@@ -35,12 +35,18 @@ pub(super) struct Person {
     /// With a thumb on a phone, or else with a keyboard at a desk.
     has_phone: bool,
     pub(super) taps: usize,
+    /// The pages that the browser has loaded.
+    pub(super) pages: usize,
     tools: Option<Tools>,
     authenticator: serde_json::Value,
 }
 
 impl Person {
     pub(super) fn at(demo: &Demo, has_phone: bool) -> Option<Self> {
+        Self::of_site(demo.url.replace("127.0.0.1", "localhost"), has_phone)
+    }
+
+    pub(super) fn of_site(site: String, has_phone: bool) -> Option<Self> {
         let mut browser = Chromium::start()?;
         browser.call("WebAuthn.enable", &json!({}));
         let options = json!({
@@ -48,8 +54,8 @@ impl Person {
             "hasUserVerification": true, "isUserVerified": true,
         });
         let added = browser.call("WebAuthn.addVirtualAuthenticator", &json!({ "options": options }));
-        let site = demo.url.replace("127.0.0.1", "localhost");
-        let mut person = Self { browser, site, has_phone, taps: 0, tools: Tools::install(), authenticator: added };
+        let mut person =
+            Self { browser, site, has_phone, taps: 0, pages: 0, tools: Tools::install(), authenticator: added };
         person.settle(900);
         Some(person)
     }
@@ -60,6 +66,7 @@ impl Person {
 
     /// Opens a page of the living group.
     pub(super) fn open(&mut self, page: &str) {
+        self.pages += 1;
         self.browser.open(&format!("{}/groups/fg-demo/{page}", self.site));
     }
 
@@ -96,13 +103,18 @@ impl Person {
         self.browser.heard();
         self.tap(words);
         self.browser.arrive();
+        self.pages += 1;
     }
 
     /// Fills in fields, written as `name=value|name=value`; a path is a file that is chosen.
     pub(super) fn fill(&mut self, fields: &str) {
         for (name, value) in fields.split('|').filter_map(|field| field.split_once('=')) {
             if value.starts_with('/') {
-                hands::choose(&mut self.browser, &format!("[data-field={name}]"), &[PathBuf::from(value)]);
+                hands::choose(
+                    &mut self.browser,
+                    &format!("[data-field={name}]"),
+                    &value.split(';').map(PathBuf::from).collect::<Vec<_>>(),
+                );
             } else {
                 self.browser.evaluate(&format!("({FILL})({}, {})", json!(name), json!(value)));
             }
@@ -127,6 +139,18 @@ impl Person {
         self.sign("It is final since");
     }
 
+    /// How often their passkeys have signed, by the device's own counters.
+    pub(super) fn signatures(&mut self) -> u64 {
+        let held = self.browser.call("WebAuthn.getCredentials", &self.authenticator);
+        held["credentials"].as_array().unwrap().iter().map(|it| it["signCount"].as_u64().unwrap()).sum()
+    }
+
+    /// The text of an element.
+    pub(super) fn text_of(&mut self, id: &str) -> String {
+        let text = self.browser.evaluate(&format!("document.getElementById('{id}')?.textContent"));
+        text.as_str().unwrap_or_else(|| panic!("{id}: {}", self.text())).to_owned()
+    }
+
     pub(super) fn text(&mut self) -> String {
         self.browser.evaluate("document.body.innerText").as_str().unwrap().to_owned()
     }
@@ -141,7 +165,7 @@ impl Person {
         let mut found = look(&mut self.browser, picture, self.tools.as_ref());
         found.retain(|problem| !problem.contains("calls something new"));
         assert!(found.is_empty(), "{}", found.join("\n"));
-        if pictures::is_asked() {
+        if pictures::is_asked() && include_str!("../../../../docs/pages.md").contains(&format!("/{picture}.webp")) {
             self.settle(1_400);
             pictures::keep(&mut self.browser, picture);
         }

@@ -8,11 +8,11 @@ use plenary_tests::hands;
 use crate::{Demo, alone, pages::person::Person, signatures, state, text};
 
 /// The date in so many days.
-fn day(days: u64) -> String {
+pub(super) fn day(days: u64) -> String {
     Machine::current().now().plus_ms(days * 86_400_000).to_string()[..10].to_owned()
 }
 
-fn file(home: &Path, name: &str, text: &str) -> String {
+pub(super) fn file(home: &Path, name: &str, text: &str) -> String {
     fs::write(home.join(name), text).unwrap();
     home.join(name).display().to_string()
 }

@@ -60,7 +60,7 @@ pub(super) struct PasskeySignature {
     signature: Signature,
     /// Flags and counter.
     trailer: [u8; 5],
-    origin: String,
+    pub(super) origin: String,
     client_data: String,
 }
 

@@ -21,7 +21,7 @@ use crate::{
         review,
         sent::{Sent, malformed},
         signers,
-        typed::Typed,
+        typed::{LISTS, Typed},
     },
     page::{Layout, PageError, PageRequest, Version, Visitor, error::told, filters, wording},
 };
@@ -43,6 +43,7 @@ struct ActPage {
     is_more_open: bool,
     beside: Vec<Version>,
     limit: u64,
+    lists: String,
 }
 
 /// The form; or, once it is filled in and the rules take it, the page on which it is signed.
@@ -84,6 +85,7 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sen
         is_more_open: more.iter().any(|field| field.name == typed.one("_again")),
         controls: show(usual)?,
         more: show(more)?,
+        lists: typed.one(LISTS).to_owned(),
         beside: beside(request, &typed).unwrap_or_default(),
         limit: request.node.document_bytes_max.map_or(u64::MAX, |limit| limit.0),
         act,

@@ -18,17 +18,18 @@ use plenary_vault::vault;
 use serde_json::{Value, json};
 
 use crate::{
-    desk::{sent::malformed, typed::Typed},
+    desk::{directory::Directory, sent::malformed, typed::Typed},
     page::{PageError, PageRequest, Visitor, error::told, offer},
 };
 
 /// The longest list of participants, in bytes.
-const LIST_BYTES_MAX: usize = 8 << 20;
+pub(super) const LIST_BYTES_MAX: usize = 8 << 20;
 
 /// Whether a field of an act is filled in here.
 pub(super) fn is_derived(act: Act, field: &str) -> bool {
     match field {
         "revision" | "counts" | "root" | "instead_of" => true,
+        "ruleset" => act == Act::GROUP_ESTABLISH,
         "version" => act == Act::BASELINE_PUBLISH,
         "manifest" => act != Act::DOCUMENT_ATTEST,
         _ => false,
@@ -56,6 +57,20 @@ pub(super) fn derive(request: &PageRequest<'_>, act: Act, typed: &Typed, body: &
         "report.submit" => ("revision", next(meeting()?.report.map_or(0, |it| it.revision.0))),
         "report.approve" => {
             ("manifest", json!(meeting()?.report.map(|it| it.manifest.0).unwrap_or_default().to_string()))
+        }
+        "group.establish" => {
+            let bound = request.reader.state::<Ruleset>(&format!("{}/ruleset", typed.one("_group")))?;
+            (
+                "ruleset",
+                json!(
+                    bound
+                        .ok_or_else(|| InputError::new(
+                            "no terms are recorded for a group of this id",
+                            "bind it to its terms first"
+                        ))?
+                        .record
+                ),
+            )
         }
         "baseline.publish" => ("version", next(text()?.version.0)),
         "call.open" | "determine" | "deliverable.publish" => {
@@ -105,16 +120,14 @@ pub(super) fn count(
     let bytes = documents
         .read_for(visitor.member(), &sent, LIST_BYTES_MAX)
         .ok_or_else(|| malformed("the list has more than 8 MB"))?;
-    let (mut rows, _) = rows::of(Path::new(isolated::FILE), &isolated::sheet(&bytes, rows::HEADING)?)?;
+    let (directory, mut sheet) = (Directory::read(request, visitor)?, isolated::sheet(&bytes, rows::HEADING)?);
+    directory.put_ids(&mut sheet);
+    let (mut rows, _) = rows::of(Path::new(isolated::FILE), &sheet)?;
+    let (has_pids, is_matched) = (rows.iter().any(|row| row.pid.is_some()), directory.put_pids(&mut rows));
     if let Some(meeting) = body.get("meeting").and_then(Value::as_str) {
         let registered = request.walk::<Registrant>("meeting_listParticipants", request.of_id(meeting))?.items;
-        let name = |it: &Registrant| {
-            Some((Pid::parse(&it.participant)?, visitor.name(&request.group.as_ref()?.id, &it.participant)?))
-        };
-        let names: Vec<_> = registered.iter().filter_map(name).collect();
-        let is_sure = registered.is_empty()
-            || rows.iter().any(|row| row.pid.is_some())
-            || (rows::match_names(&mut rows, &names) && names.len() == registered.len());
+        let is_named = |it: &Registrant| directory.person(&it.participant).is_some_and(|it| it.name.is_some());
+        let is_sure = registered.is_empty() || has_pids || (is_matched && registered.iter().all(is_named));
         if !is_sure && !body.contains_key("walk_ins") {
             return Err(InputError::new(
                 "the list does not tell who had registered",

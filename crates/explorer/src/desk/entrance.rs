@@ -39,6 +39,9 @@ enum Step<'a> {
     },
     /// The record, which an older key has yet to sign.
     Half(String),
+    Lost,
+    /// A passkey for the secretariat to put in the place of those that are lost.
+    Replacement(MemberKey),
 }
 
 fn page(address: &Address, title: &str, step: Step<'_>) -> Result<String, PageError> {
@@ -55,7 +58,11 @@ pub(crate) fn answer(address: &Address, workplace: &Arc<Workplace>, sent: Sent) 
             let (ledger, next) = (workplace.view.ledger().id(), sent.typed.one("next"));
             page(address, "Sign in", Step::Choose { ledger, next, guests: &workplace.guests }).map(Reply::Page)
         }
-        (false, [_, "challenge"]) => Ok(Reply::File("challenge", workplace.sessions.challenge().to_hex())),
+        (false, [_, "challenge"]) => {
+            Ok(Reply::File("challenge".into(), workplace.sessions.challenge().to_hex().into()))
+        }
+        (false, [_, "lost"]) => page(address, "A lost device", Step::Lost).map(Reply::Page),
+        (true, [_, "lost"]) => page(address, "Your new passkey", Step::Replacement(sent.passkey()?)).map(Reply::Page),
         (true, [_]) => sign_in(workplace, &sent),
         (true, [_, "passkey"]) => add_passkey(address, workplace, sent),
         _ => Err(PageError::NoSuchPage),
@@ -63,7 +70,12 @@ pub(crate) fn answer(address: &Address, workplace: &Arc<Workplace>, sent: Sent) 
 }
 
 fn sign_in(workplace: &Workplace, sent: &Sent) -> Result<Reply, PageError> {
-    let refused = |what: String| InputError::new(what, "go back and try again, with a passkey that is in force");
+    let refused = |what: String| {
+        InputError::new(
+            what,
+            "go back and try again, with a passkey that is in force; if you have just joined, wait until you are admitted",
+        )
+    };
     let who = String::from_utf8(sent.bytes("handle")).ok().and_then(|handle| Name::parse(handle.split(' ').next()?));
     let who = who.ok_or_else(|| refused("the passkey names nobody".into()))?;
     let challenge = Digest::from_hex(sent.typed.one("token")).ok_or(PageError::Foreign)?;

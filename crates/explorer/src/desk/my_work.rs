@@ -2,15 +2,24 @@
 
 use askama::Template;
 use plenary_core::Moment;
-use plenary_procedure::record::{Capacity, RecordType as Act};
+use plenary_office::dates::came_later;
+use plenary_procedure::{
+    record::{Capacity, RecordType as Act},
+    values::Pid,
+};
 use plenary_rpc::{
     answer::{Deliverable, Meeting, PositionLine},
+    challenge::Requester,
     json::Time,
+};
+use serde_json::{
+    Value, json,
+    value::{RawValue, to_raw_value},
 };
 
 use crate::{
     deliverables::objection,
-    desk::review,
+    desk::{invitations, review},
     home::{pending, work::Work},
     page::{Layout, Link, PageError, PageRequest, Visitor, filters, format, link, offer, wording},
 };
@@ -53,7 +62,18 @@ struct Tasks<'a> {
     texts: Vec<Task>,
 }
 
-impl Tasks<'_> {
+impl<'a> Tasks<'a> {
+    /// What follows from the ledger, for whom the request's offices are.
+    fn gather(request: &'a PageRequest<'a>) -> Result<Self, PageError> {
+        let [own, others, meetings, texts] = Default::default();
+        let mut tasks = Self { request, now: request.now(), own, others, meetings, texts };
+        if let Some(group) = &request.group {
+            tasks.work(&Work::read(request, group)?)?;
+        }
+        tasks.own.sort_by_key(|task| task.until);
+        Ok(tasks)
+    }
+
     fn link(&self, folder: &str, id: &str) -> Link {
         Link { label: id.to_owned(), path: self.request.paths.to(folder, id) }
     }
@@ -109,7 +129,8 @@ impl Tasks<'_> {
             let positions = request.walk::<PositionLine>("deliverable_listPositions", request.of_id(&it.id))?.items;
             let has_answered = positions.iter().any(|it| is_own(&it.by))
                 || it.objections.iter().any(|it| it.call == call.id && is_own(&it.by));
-            if !has_answered && request.offices.holds(Capacity::Participant, "") {
+            let is_late = came_later(request.reader, it, request.offices.who().unwrap_or_default())?;
+            if !has_answered && !is_late && request.offices.holds(Capacity::Participant, "") {
                 let summary = format!("The group is asked whether it agrees to “{}”", it.title);
                 self.own.push(
                     Task::new(what.clone(), summary, offer::answers(request, call)).until(Some(call.closes.0), request),
@@ -186,11 +207,15 @@ fn render(
 
 /// What waits for the visitor, the nearest deadline first, and what they wait for.
 pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<String, PageError> {
-    let [own, others, meetings, texts] = Default::default();
-    let mut tasks = Tasks { request, now: visitor.workplace.view.now(), own, others, meetings, texts };
+    let mut tasks = Tasks::gather(request)?;
     tasks.signatures(visitor)?;
-    if let Some(group) = &request.group {
-        tasks.work(&Work::read(request, group)?)?;
+    if let Ok(count @ 1..) = invitations::joined(request, visitor).map(|all| all.len()) {
+        let acts = vec![request.link("Compare their codes", "invitations")];
+        tasks.own.push(Task::new(
+            request.link("Admission", "invitations"),
+            format!("Invitations that are answered: {count}"),
+            acts,
+        ));
     }
     tasks.own.sort_by_key(|task| task.until);
     let who = if visitor.member().group.is_some() {
@@ -198,15 +223,59 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
     } else {
         visitor.who().to_uppercase()
     };
-    let more = [("All acts", "acts"), ("Keys", "keys")]
-        .map(|(label, page)| Link { label: label.into(), path: request.paths.page(page) });
+    let (has_group, is_office) =
+        (request.group.is_some(), request.group.is_some() && request.offices.holds(Capacity::Secretariat, ""));
+    let mut more = offer::when(
+        request,
+        "",
+        &[
+            (!has_group, Act::RULESET),
+            (!has_group, Act::GROUP_ESTABLISH),
+            (is_office, Act::MEETING_ANNOUNCE),
+            (is_office, Act::LIAISON_RECORD),
+        ],
+    );
+    let pages = [
+        (is_office, "Bring in a list", "lists"),
+        (is_office, "Invitations", "invitations"),
+        (true, "All acts", "acts"),
+        (true, "What I have signed", "signed"),
+        (has_group, "Calendar, feed and mail", "news"),
+        (true, "Keys", "keys"),
+    ];
+    more.extend(
+        pages.into_iter().filter(|(is_theirs, ..)| *is_theirs).map(|(_, label, page)| request.link(label, page)),
+    );
+    let is_alone = visitor.member().keys(request.reader.view())?.len() == 1;
+    let second = if is_alone {
+        " Add a second device under “Keys”, so that losing this one does not lock you out."
+    } else {
+        ""
+    };
     let lists = vec![
         ("Waits for you", tasks.own),
         ("You wait for", tasks.others),
         ("Next", tasks.meetings),
         ("Drafts and texts", tasks.texts),
     ];
-    render(request.layout("My work").offering(more.into()), visitor, &format!("You are signed in as {who}."), lists)
+    render(request.layout("My work").offering(more), visitor, &format!("You are signed in as {who}.{second}"), lists)
+}
+
+/// The first of those lists for programs. It is anybody's to ask for, since it follows from the ledger alone.
+pub(crate) fn for_programs(request: &PageRequest<'_>, who: &str) -> Result<Box<RawValue>, PageError> {
+    let member = Requester::parse(&if Pid::parse(who).is_some() { request.id(who) } else { who.to_owned() });
+    let mut theirs = request.clone();
+    theirs.offices = request.offices_of(&member.ok_or(PageError::NoSuchPage)?)?;
+    let act = |link: &Link| {
+        let (form, query) = link.path.split_once('?').unwrap_or((&link.path, ""));
+        json!({ "type": form.rsplit('/').next(), "fields": form_urlencoded::parse(query.as_bytes()).collect::<Value>(), "page": link.path })
+    };
+    let task = |it: &Task| {
+        let (until, acts) =
+            ((it.until != Moment::LAST).then_some(Time(it.until)), it.acts.iter().map(act).collect::<Value>());
+        json!({ "what": it.what.label, "summary": it.summary, "until": until, "acts": acts })
+    };
+    Ok(to_raw_value(&Tasks::gather(&theirs)?.own.iter().map(task).collect::<Value>()).unwrap_or_default())
 }
 
 /// The visitor's keys.

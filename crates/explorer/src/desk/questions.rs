@@ -3,7 +3,7 @@
 use plenary_core::Name;
 use plenary_input::random;
 use plenary_procedure::{
-    record::{Capacity, RecordType as Act},
+    record::{Capacity, Reach, RecordType as Act},
     state::IdentityField,
     values::{Pid, Spelled as _},
 };
@@ -32,7 +32,7 @@ pub(super) fn of(request: &PageRequest<'_>, visitor: &Visitor, act: Act) -> Vec<
         match field.name.as_str() {
             "meeting" if act == Act::MEETING_ANNOUNCE => continue,
             "pid" => continue,
-            "commitments" if visitor.workplace.vault.is_some() => {
+            "commitments" if visitor.workplace.office.has_vault() => {
                 let parts = IdentityField::ALL.map(|it| Field::optional(it.as_str(), "", Shape::Line(String::new())));
                 (field.name, field.shape) = ("_identity".into(), Shape::Table(parts.into()));
                 field.says = "It goes into this node's vault, and can be erased.".into();
@@ -52,12 +52,8 @@ pub(super) fn of(request: &PageRequest<'_>, visitor: &Visitor, act: Act) -> Vec<
         }
         offer_known(request, &field.name, &mut field.shape);
     }
-    if act == Act::GROUP_ESTABLISH {
-        let name = Field::optional(
-            "_group",
-            "The id of the new group, as its rule set names it.",
-            Shape::Line(Name::FORM.into()),
-        );
+    if act.reach() == Reach::Founding {
+        let name = Field::optional("_group", "The id of the group, such as fg-dlt.", Shape::Line(Name::FORM.into()));
         fields.insert(0, Field { is_required: true, is_usual: true, ..name });
     }
     let mut own: Vec<Capacity> = act.signing().iter().filter_map(|set| request.offices.own(*set.first()?)).collect();
@@ -136,6 +132,7 @@ pub(super) fn suggest(
             ("meeting", Shape::Known(_)) => next.as_ref().map(|it| it.id.clone()),
             ("zone", _) => request.group.as_ref().map(|group| group.zone.clone()),
             ("pid", _) => Some(random::pid()?.to_string()),
+            ("addressee", _) => request.group.as_ref().map(|group| group.parent.clone()),
             ("language", _) => Some("en".into()),
             ("issue", _) => Some("technical".into()),
             ("level", _) => Some("consensus".into()),

@@ -2,15 +2,19 @@
 
 use plenary_core::VerifiedRecord;
 
-use crate::page::PageError;
+use crate::page::{Form, PageError};
 
 /// An answer.
 pub(crate) enum Reply {
     Page(String),
     /// A page, and the address of another origin to which it leads on.
     Elsewhere(String, String),
-    /// A text to be saved under a name.
-    File(&'static str, String),
+    /// What is to be saved under a name.
+    File(String, Vec<u8>),
+    /// A calendar or a feed.
+    News(String, Form),
+    /// Another page, to which the browser sends the same form.
+    Repeat(String),
     /// Another page, perhaps with the header `Set-Cookie`.
     Go {
         path: String,

@@ -1,15 +1,18 @@
 //! The page before a signature: what is recorded for ever, what the rules will find, and the very line.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
-use plenary_core::{Moment, PartialRecord, Record, Signer};
+use plenary_core::{MemberKey, Moment, PartialRecord, Record, Signer};
 use plenary_input::{isolated, personal_data};
+use plenary_office::code;
 use plenary_procedure::{
     preview::Unsigned,
     record::{Capacity, RecordType},
     values::{Pid, document},
 };
 use plenary_rpc::{
-    answer::{FindingWord, Meeting, Preview},
+    answer::{FindingWord, Meeting, Preview, RuleFinding},
     challenge::Requester,
     pending::first_signer,
     reader,
@@ -17,12 +20,19 @@ use plenary_rpc::{
 use serde_json::Value;
 
 use crate::{
-    desk::{sent::malformed, typed::Typed},
+    desk::{
+        invitations,
+        sent::malformed,
+        typed::{LISTS, Typed},
+    },
     page::{File, Finding, Layout, PageError, PageRequest, Visitor, filters, finding::written, format, link, wording},
 };
 
 /// The largest file that is searched for personal data while a page waits, in bytes, and how many are.
 const SEARCHED_MAX: (usize, usize) = (16 << 20, 4);
+
+/// More findings than these would hide the few that matter.
+const FINDINGS_MAX: usize = 16;
 
 #[derive(Template)]
 #[template(path = "review.html")]
@@ -43,6 +53,9 @@ struct Review<'a> {
     may_recall: bool,
     typed: Vec<(&'a str, &'a str)>,
     disclosures: Vec<String>,
+    lists: &'a str,
+    /// What became of the record before, where several are signed one after the other.
+    before: &'a str,
 }
 
 /// The next signer, if that is the visitor.
@@ -75,8 +88,9 @@ pub(super) fn page(
     let act = RecordType::parse(&record.record_type).ok_or_else(|| malformed("the record is of no known type"))?;
     let called = |signer: &Signer| link::to_signer(signer.role.as_str(), signer.who.as_str(), &request.paths).label;
     let is_file = |value: &Value| value.get(0).unwrap_or(value).get("digest").is_some();
-    let stated = record.body.iter().filter(|(_, value)| !is_file(value));
+    let stated = record.body.iter().filter(|(_, value)| !is_file(value) && act != RecordType::PARTICIPANT_ADMIT);
     let mut facts: Vec<_> = stated.map(|(name, value)| (format::title(name), words(request, value))).collect();
+    facts.extend(codes(request, visitor, record));
     facts.extend((record.at != record.signed).then(|| ("Happened".into(), request.local(record.at))));
     facts.push(("Signed by".into(), record.signers.iter().map(called).collect::<Vec<_>>().join(", then ")));
     facts.extend((1 < record.signers.len()).then(|| ("Expires".into(), request.local(record.expires))));
@@ -100,7 +114,7 @@ pub(super) fn page(
         consequence: wording::consequence(act),
         line: str::from_utf8(partial.line()).map_err(malformed)?,
         files: document::named(&record.body).iter().map(|it| File::of(it, request)).collect::<Result<_, _>>()?,
-        findings: preview.findings.into_iter().map(Finding::from).collect(),
+        findings: worth_showing(preview.findings),
         next: partial.next_signer().map_or_else(|| "nobody".into(), called),
         credential: match next {
             Some(next) if next.role.as_str() == Capacity::NewKey.as_str() => "new",
@@ -108,6 +122,8 @@ pub(super) fn page(
             Some(_) | None => "",
         },
         is_own_turn: next.is_some() && preview.refusal.is_none(),
+        lists: form.as_ref().map_or("", |(typed, _)| typed.one(LISTS)),
+        before: form.as_ref().map_or("", |(typed, _)| typed.one("_before")),
         is_kept: form.is_none(),
         may_recall: first_signer(partial).as_ref() == Some(visitor.member()),
         typed: form.as_ref().map(|(typed, _)| typed.pairs().collect()).unwrap_or_default(),
@@ -119,15 +135,52 @@ pub(super) fn page(
     Ok(page.render()?)
 }
 
+/// The codes of the keys that a record puts in force, and whose they are where it admits people.
+fn codes(request: &PageRequest<'_>, visitor: &Visitor, record: &Record) -> Vec<(String, String)> {
+    let Some(ids) = record.body.get("joinings").and_then(Value::as_array) else {
+        let key = record.body.get("key").and_then(|key| MemberKey::parse(key.as_str()?).ok());
+        return key.iter().map(|key| ("Code of the key".into(), code::of_key(key))).collect();
+    };
+    let joined = invitations::joined(request, visitor).unwrap_or_default();
+    let fact = |id: &Value| {
+        joined
+            .iter()
+            .find(|it| *id == it.id.to_string())
+            .map_or_else(|| ("Not known here".into(), written(id)), |it| (it.code.clone(), it.stated.clone()))
+    };
+    ids.iter().map(fact).collect()
+}
+
 fn words(request: &PageRequest<'_>, value: &Value) -> String {
     match value {
         Value::String(text) if Pid::parse(text).is_some() => request.paths.person(text),
         Value::String(text) if let Some(moment) = Moment::parse(text) => request.local(moment),
+        Value::Array(items) if items.iter().all(Value::is_object) => {
+            let fields = |item: &Value| {
+                item.as_object()
+                    .into_iter()
+                    .flatten()
+                    .map(|(name, it)| format!("{} {}", format::plain(name), words(request, it)))
+                    .collect::<Vec<_>>()
+                    .join(", ")
+            };
+            items.iter().map(fields).collect::<Vec<_>>().join("\n")
+        }
         Value::Array(items) => items.iter().map(|it| words(request, it)).collect::<Vec<_>>().join("; "),
         Value::Object(fields) if let Some(instant) = fields.get("instant") => words(request, instant),
         Value::Object(fields) if fields.contains_key("offsets") => fields.get("name").map(written).unwrap_or_default(),
         Value::String(_) | Value::Object(_) | Value::Null | Value::Bool(_) | Value::Number(_) => written(value),
     }
+}
+
+/// Of a long list, one finding of each rule that is met, and all others.
+fn worth_showing(findings: Vec<RuleFinding>) -> Vec<Finding> {
+    let (is_short, mut met) = (findings.len() <= FINDINGS_MAX, BTreeSet::new());
+    findings
+        .into_iter()
+        .filter(|it| is_short || it.result != FindingWord::Met || met.insert(it.rule.clone()))
+        .map(Finding::from)
+        .collect()
 }
 
 /// Whether the rules find a registration or a contribution late, and how far it is from its deadline.

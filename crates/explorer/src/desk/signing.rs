@@ -3,20 +3,18 @@
 use std::sync::Arc;
 
 use askama::Template;
-use plenary_core::{Digest, Disclosure, MemberKey, Moment, PartialRecord, Record, VerifiedRecord, record::NAMESPACE};
+use plenary_core::{Digest, MemberKey, Moment, PartialRecord, Record, VerifiedRecord, record::NAMESPACE};
 use plenary_input::error::InputError;
 use plenary_procedure::{
     people::device::KeyAdd,
     record::{Capacity, RecordType},
-    state::Participant,
-    values::{Pid, Text, body},
+    values::{Text, body},
 };
 use plenary_rpc::{
     challenge::Requester,
     json::Hash,
     pending::{RECALL_NAMESPACE, recall_text},
 };
-use plenary_vault::vault::Person;
 
 use crate::{
     desk::{
@@ -26,6 +24,7 @@ use crate::{
         review,
         sent::{Sent, malformed},
         signers::signer,
+        typed::LISTS,
     },
     page::{Layout, PageError, PageRequest, RecordRow, Visitor, Workplace, error::told, filters, wording},
 };
@@ -54,34 +53,23 @@ pub(super) fn sign(request: &PageRequest<'_>, visitor: &Visitor, sent: &Sent) ->
         return Ok(Reply::to(request.paths.to("waiting", partial.id())));
     }
     let (path, lines) = (request.paths.to("recorded", partial.id()), sent.typed.all("disclosure").to_vec());
+    let (id, lists) = (partial.id(), sent.typed.has(LISTS).then(|| request.paths.page("lists")));
     let then = move || {
-        let remedy = "reload this page once the record is final; if that does not help, tell the node's operator";
-        import(&workplace, &lines).ok_or_else(|| {
-            InputError::new("the record is sent, and the vault has not taken the person's data", remedy)
-        })?;
-        Ok(Reply::to(path))
+        if !workplace.office.import(&lines)? {
+            let remedy = "reload this page once the record is final; if that does not help, tell the node's operator";
+            return Err(
+                InputError::new("the record is sent, and the vault has not taken the person's data", remedy).into()
+            );
+        }
+        // Before it is final, its rows would be offered again.
+        let is_final = workplace.view.record_index(&id)?.is_some();
+        Ok(lists.filter(|_| is_final).map_or_else(|| Reply::to(path), Reply::Repeat))
     };
     Ok(Reply::Submit(verified(&partial)?, Box::new(then)))
 }
 
 pub(super) fn verified(partial: &PartialRecord) -> Result<VerifiedRecord, InputError> {
     partial.complete().map_err(malformed)?.verify().map_err(malformed)
-}
-
-/// Gives the vault what opens a person's commitments; it takes nothing that the ledger does not commit to.
-fn import(workplace: &Workplace, lines: &[String]) -> Option<()> {
-    let disclosures = lines
-        .iter()
-        .map(|line| Disclosure::read_line(format!("{line}\n").as_bytes()).ok())
-        .collect::<Option<Vec<_>>>()?;
-    let Some(first) = disclosures.first() else { return Some(()) };
-    let (group, pid) = (first.group(), &Pid::parse(first.pid().as_str())?);
-    let participant: Participant = workplace.state(&format!("{group}/participant/{pid}"))?;
-    workplace
-        .vault
-        .as_ref()?
-        .import(&Person { group, pid, commitments: &participant.commitments, erased: None }, &disclosures)
-        .ok()
 }
 
 /// A record that waits, for its signers alone.

@@ -10,6 +10,9 @@ const VALUES_MAX: usize = 2_000;
 /// The most rows of a list.
 const ROWS_MAX: usize = 200;
 
+/// The field in which lists that are being brought in go along with an act, from its form to its signature.
+pub(crate) const LISTS: &str = "_lists";
+
 /// The values of a form; a field that is left empty has none.
 #[derive(Default)]
 pub(crate) struct Typed(BTreeMap<String, Vec<String>>);

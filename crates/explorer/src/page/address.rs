@@ -18,6 +18,10 @@ pub(crate) enum Form {
     Page,
     /// For programs.
     Json,
+    /// For calendars.
+    Calendar,
+    /// For readers of feeds.
+    Feed,
 }
 
 /// What stands after the question mark.

@@ -3,6 +3,7 @@
 use axum::http::StatusCode;
 use plenary_core::ArchiveError;
 use plenary_input::error::InputError;
+use plenary_office::error::OfficeError;
 use plenary_rpc::{fault::Fault, view::ViewError};
 use thiserror::Error;
 
@@ -98,6 +99,12 @@ impl From<Fault> for PageError {
 impl From<ViewError> for PageError {
     fn from(error: ViewError) -> Self {
         Self::Fault(error.into())
+    }
+}
+
+impl From<OfficeError> for PageError {
+    fn from(error: OfficeError) -> Self {
+        error.told().into()
     }
 }
 

@@ -24,10 +24,12 @@ pub(crate) const PAGES: &[(&str, &str)] = &[
     ("records", "Records"),
     ("network", "Network"),
     ("verify", "Verify"),
+    ("search", "Search"),
 ];
 
 /// Those that show a group, and nothing where none is meant.
-pub(crate) const OF_GROUP: [&str; 9] = [
+pub(crate) const OF_GROUP: [&str; 10] = [
+    "search",
     "group",
     "decisions",
     "actions",
@@ -184,7 +186,8 @@ impl Layout {
         let name = if self.name.is_empty() { "index" } else { &self.name };
         let is_list = !name.contains('/');
         let query = if is_list { self.query.clone() } else { self.query.going_on(None) };
-        (!self.is_search && !self.is_personal).then(|| query.at(self.paths.page(&format!("{name}.json"))))
+        (!self.is_search && name != "search" && !self.is_personal)
+            .then(|| query.at(self.paths.page(&format!("{name}.json"))))
     }
 
     /// The first sentence of the ledger's notice.

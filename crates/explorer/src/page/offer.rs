@@ -2,9 +2,9 @@
 
 use plenary_procedure::{
     record::{Capacity, RecordType as Act},
-    state::{Mode, Registration},
+    state::{Mode, Registration, Voided},
 };
-use plenary_rpc::answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine};
+use plenary_rpc::answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine, Record};
 
 use crate::page::{Link, PageRequest};
 
@@ -16,9 +16,8 @@ pub(crate) fn when(request: &PageRequest<'_>, query: &str, acts: &[(bool, Act)])
 
 /// How somebody has registered for a meeting; the visitor, if nobody is named.
 pub(crate) fn registration(request: &PageRequest<'_>, meeting: &str, who: Option<&str>) -> Option<Mode> {
-    let visitor = request.address.visitor.as_ref()?;
-    let subject = request.id(&format!("meeting/{meeting}/registration/{}", who.unwrap_or_else(|| visitor.who())));
-    visitor.workplace.state::<Registration>(&subject)?.mode
+    let who = who.or_else(|| request.offices.who())?;
+    request.state::<Registration>(&format!("meeting/{meeting}/registration/{who}"))?.mode
 }
 
 pub(crate) fn of_meeting(request: &PageRequest<'_>, meeting: &Meeting) -> Vec<Link> {
@@ -30,15 +29,20 @@ pub(crate) fn of_meeting(request: &PageRequest<'_>, meeting: &Meeting) -> Vec<Li
         (is_on, Act::CONTRIBUTION_SUBMIT),
         (is_on, Act::AGENDA_PUBLISH),
         (is_on && !has_begun, Act::MEETING_AMEND),
+        (is_on && !has_begun, Act::MEETING_CANCEL),
         (is_on && !has_begun, Act::MEETING_OPEN),
         (is_on && has_begun, Act::IPR_CALL),
         (is_on && has_begun, Act::DECISION_RECORD),
         (is_on && has_begun, Act::MEETING_CLOSE),
-        (meeting.closed.is_some(), Act::ATTENDANCE_SEAL),
+        (has_begun, Act::ATTENDANCE_SEAL),
         (has_begun && is_approved != Some(true), Act::REPORT_SUBMIT),
         (is_approved == Some(false), Act::REPORT_APPROVE),
     ];
-    when(request, &format!("meeting={}", meeting.id), &acts)
+    let list = request
+        .offices
+        .who()
+        .map(|_| request.link("List of who has registered", &format!("lists/registrations/{}", meeting.id)));
+    when(request, &format!("meeting={}", meeting.id), &acts).into_iter().chain(list).collect()
 }
 
 pub(crate) fn of_contribution(request: &PageRequest<'_>, it: &Contribution) -> Vec<Link> {
@@ -60,14 +64,18 @@ pub(crate) fn of_participant(request: &PageRequest<'_>, pid: &str) -> Vec<Link> 
     when(
         request,
         &format!("who={pid}&participant={pid}"),
-        &[(true, Act::ROLE_APPOINT), (is_own, Act::PARTICIPANT_RECTIFY)],
+        &[
+            (true, Act::ROLE_APPOINT),
+            (is_own, Act::PARTICIPANT_RECTIFY),
+            (true, Act::KEY_RECOVER),
+            (request.offices.is(pid) || request.offices.holds(Capacity::PrivacyOfficer, ""), Act::ERASURE_REQUEST),
+        ],
     )
 }
 
 /// The answers to a call, while it is open.
 pub(crate) fn answers(request: &PageRequest<'_>, call: &CallLine) -> Vec<Link> {
-    let is_open = call.standing == "open"
-        && request.address.visitor.as_ref().is_some_and(|it| it.workplace.view.now() <= call.closes.0);
+    let is_open = call.standing == "open" && request.now() <= call.closes.0;
     let answer = |label: &str, value: &str, act| {
         let link = when(request, &format!("call={}{value}", call.id), &[(is_open, act)]).pop()?;
         Some(Link { label: label.to_owned(), ..link })
@@ -104,4 +112,47 @@ pub(crate) fn of_deliverable(request: &PageRequest<'_>, it: &Deliverable) -> Vec
     }
     links.extend(it.objections.iter().flat_map(|objection| of_objection(request, objection)));
     links
+}
+
+/// What the visitor can do about a slip in a record; `reason` is why it would be taken back.
+pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str) -> Vec<Link> {
+    let (line, field) = (&record.line, |name: &str| record.body.get(name)?.as_str());
+    let is_own = line.signers.first().is_some_and(|first| request.offices.is(&first.who));
+    let (is_voidable, part) = match line.record_type.as_str() {
+        "meeting.register" => (true, field("participant").or_else(|| request.offices.who())),
+        "meeting.announce" => (true, field("meeting")),
+        "group.establish" => (false, Some("group")),
+        word => (
+            ["contribution.submit", "decision.record", "circular.publish"].contains(&word),
+            line.number.as_deref().or_else(|| field("number")).or_else(|| field("id")),
+        ),
+    };
+    let begun = line.subjects.iter().find(|subject| subject.rsplit('/').next() == part);
+    let Some(subject) = begun.or_else(|| line.subjects.first()).filter(|_| !is_void(request, record)) else {
+        return Vec::new();
+    };
+    let pairs = [
+        ("record", &line.id.to_string()[..]),
+        ("subject", subject),
+        ("reason", reason),
+        ("title", field("title").unwrap_or_default()),
+    ]
+    .map(|(name, value)| (name, value.to_owned()));
+    let acts = [
+        (begun.is_some() && field("title").is_some(), Act::TITLE_CORRECT),
+        (is_own, Act::RECORD_CORRECT),
+        (is_own && is_voidable, Act::RECORD_VOID),
+    ];
+    let mut links = when(request, &form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish(), &acts);
+    let reads_lists =
+        [Capacity::Secretariat, Capacity::Parent, Capacity::Chair].iter().any(|it| request.offices.holds(*it, ""));
+    let list = record.body.get("list").and_then(|list| list.get("digest")?.as_str()).filter(|_| reads_lists);
+    links.extend(list.map(|digest| request.link("Show the list", &format!("lists/recorded/{digest}"))));
+    links
+}
+
+/// Whether a record was voided.
+pub(crate) fn is_void(request: &PageRequest<'_>, record: &Record) -> bool {
+    let voided = |subject: &String| request.reader.state::<Voided>(subject).ok().flatten();
+    record.line.subjects.iter().filter_map(voided).any(|it| it.record.0 == record.line.id.0)
 }

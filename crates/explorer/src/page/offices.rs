@@ -6,13 +6,15 @@ use plenary_procedure::{
 };
 use plenary_rpc::{
     answer::{Group, Role},
+    challenge::Requester,
     json::Time,
+    reader::Reader,
 };
 
-use crate::page::{Link, Paths, Visitor, wording};
+use crate::page::{Link, Paths, wording};
 
 /// The offices of a group; none are known where nobody has signed in.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Offices {
     /// Each office, what it is for, and who holds it.
     held: Vec<(Capacity, String, String)>,
@@ -20,17 +22,17 @@ pub(crate) struct Offices {
 }
 
 impl Offices {
-    pub(crate) fn of(visitor: &Visitor, group: Option<&Group>, roles: Vec<Role>) -> Self {
-        let (who, now) = (visitor.who(), Time(visitor.workplace.view.now()));
+    pub(crate) fn of(member: &Requester, reader: Reader<'_>, group: Option<&Group>, roles: Vec<Role>) -> Self {
+        let (who, now) = (member.who.as_str(), Time(reader.view().now()));
         let whole = |capacity, who: &str| (capacity, String::new(), who.to_owned());
-        let mut held = match &visitor.member().group {
+        let mut held = match &member.group {
             None => vec![whole(Capacity::Organization, who)],
             Some(own) if group.is_some_and(|group| group.id == own.as_str()) => vec![whole(Capacity::Participant, who)],
             Some(_) => return Self::default(),
         };
         if let Some(group) = group {
             held.extend([whole(Capacity::Secretariat, &group.secretariat), whole(Capacity::Parent, &group.parent)]);
-        } else if let Some(own) = visitor.workplace.state::<Organization>(&format!("organization/{who}")) {
+        } else if let Ok(Some(own)) = reader.state::<Organization>(&format!("organization/{who}")) {
             held.extend(own.standing.iter().filter_map(|role| Some(whole(Capacity::parse(role.0.as_str())?, who))));
         }
         for Role { role, holders } in roles {
@@ -54,6 +56,11 @@ impl Offices {
     /// As what the visitor signs where `needed` is asked for.
     pub(crate) fn own(&self, needed: Capacity) -> Option<Capacity> {
         self.holders(needed).find(|(_, who)| self.is(who)).map(|(capacity, _)| capacity)
+    }
+
+    /// The visitor's pid, or their organisation's id.
+    pub(crate) fn who(&self) -> Option<&str> {
+        self.visitor.as_deref()
     }
 
     /// Whether this is the visitor.

@@ -5,10 +5,15 @@ use std::{
     sync::{Mutex, PoisonError},
 };
 
-use plenary_core::{Digest, Moment};
+use plenary_core::{Digest, Moment, Name};
 use plenary_input::timezone;
+use plenary_procedure::{
+    record::{Capacity, RecordType},
+    state::Noun,
+};
 use plenary_rpc::{
     answer::{Block, Group, Named, NodeStatus, Organization, Page, Record, RecordLine},
+    challenge::Requester,
     json::Hash,
     reader::{Params, Reader},
     reason::Reason,
@@ -23,6 +28,7 @@ use crate::{
 };
 
 /// A request for a page.
+#[derive(Clone)]
 pub(crate) struct PageRequest<'a> {
     /// What it asks for.
     pub(crate) address: &'a Address,
@@ -34,7 +40,8 @@ pub(crate) struct PageRequest<'a> {
     pub(crate) node: NodeStatus,
     /// In which capacities the visitor signs.
     pub(crate) offices: Offices,
-    reader: Reader<'a>,
+    /// The ledger at the page's time.
+    pub(crate) reader: Reader<'a>,
     signers: Vec<String>,
     tally: &'a Mutex<Tally>,
 }
@@ -101,12 +108,30 @@ impl<'a> PageRequest<'a> {
         let mut request =
             Self { address, paths, group, node, offices: Offices::default(), reader, signers: block.signers, tally };
         if let (Some(visitor), None) = (&address.visitor, address.parameters.as_of) {
-            let roles =
-                request.group.as_ref().map(|_| request.walk("group_listRoles", request.of_group())).transpose()?;
-            request.offices =
-                Offices::of(visitor, request.group.as_ref(), roles.map(|roles| roles.items).unwrap_or_default());
+            request.offices = request.offices_of(visitor.member())?;
         }
         Ok(request)
+    }
+
+    /// In which capacities somebody signs.
+    pub(crate) fn offices_of(&self, member: &Requester) -> Result<Offices, PageError> {
+        let roles = self.group.as_ref().map(|_| self.walk("group_listRoles", self.of_group())).transpose()?;
+        Ok(Offices::of(member, self.reader, self.group.as_ref(), roles.map(|roles| roles.items).unwrap_or_default()))
+    }
+
+    /// The id of the group, on a page that is nothing without one.
+    pub(crate) fn group_name(&self) -> Result<Name, PageError> {
+        self.group.as_ref().and_then(|group| Name::parse(&group.id)).ok_or_else(|| PageError::Moved("/".into()))
+    }
+
+    /// The state of a subject within the group, such as `ruleset`.
+    pub(crate) fn state<T: Noun>(&self, path: &str) -> Option<T> {
+        self.reader.state(&self.id(path)).ok().flatten()
+    }
+
+    /// The time by the node's clock.
+    pub(crate) fn now(&self) -> Moment {
+        self.reader.view().now()
     }
 
     /// A moment on the clocks of the group, to the second.
@@ -124,10 +149,19 @@ impl<'a> PageRequest<'a> {
         layout.group = self.group.as_ref().map(Heading::from);
         layout.paths = self.paths.clone();
         layout.offers = self.offices.links(&self.paths, wording::of_list(&layout.name), "");
+        if self.address.visitor.is_some() && self.group.is_some() && self.paths.as_of().is_none() {
+            let pages = wording::beside_list(&layout.name, self.offices.holds(Capacity::Secretariat, ""));
+            layout.offers.extend(pages.map(|(label, page)| self.link(label, page)));
+        }
         layout.node = Some(self.node.clone());
         layout.signers.clone_from(&self.signers);
         layout.is_past = self.address.parameters.as_of.is_some();
         layout
+    }
+
+    /// A link to a page of the group.
+    pub(crate) fn link(&self, label: &str, page: &str) -> Link {
+        Link { label: label.to_owned(), path: self.paths.page(page) }
     }
 
     /// Today, in ledger time.
@@ -199,17 +233,34 @@ impl<'a> PageRequest<'a> {
     }
 
     /// All that a list holds, page by page.
-    pub(crate) fn walk<T: DeserializeOwned>(&self, method: &str, mut params: Params) -> Result<All<T>, PageError> {
-        params.insert("limit".to_owned(), plenary_rpc::limits::PAGE_MAX.into());
-        let mut items = Vec::new();
-        loop {
-            let page: Page<T> = self.ask(method, &params)?;
-            items.extend(page.items);
-            match page.next_cursor {
-                Some(cursor) if items.len() < limits::ITEMS_MAX => params.insert("cursor".to_owned(), cursor.into()),
-                next => return Ok(All { items, is_truncated: next.is_some() }),
-            };
+    pub(crate) fn walk<T: DeserializeOwned>(&self, method: &str, params: Params) -> Result<All<T>, PageError> {
+        let (items, is_truncated) = self.reader.walk(method, params, limits::ITEMS_MAX)?;
+        Ok(All { items, is_truncated })
+    }
+
+    /// The newest records before the `end`-th whose entries hold `words`, and where to go on.
+    ///
+    /// The store has no list by signer or group; few entries have to be parsed, so that many can be looked at.
+    pub(crate) fn holding(&self, words: &str, end: Option<u64>) -> Result<(Vec<Record>, Option<u64>), PageError> {
+        let (view, mut found) = (self.reader.view(), Vec::new());
+        let count = view.head().map(|head| head.height.records_in(head.log.size))?;
+        let end = end.unwrap_or(count).min(count);
+        let mut next = end.saturating_sub(limits::SCANNED_MAX);
+        let places = next..end;
+        let indexes: Vec<_> = places.clone().zip(view.records(next, places.count())?).collect();
+        for (place, index) in indexes.into_iter().rev() {
+            if view.entry(index)?.is_some_and(|entry| String::from_utf8_lossy(&entry).contains(words)) {
+                // What nodes attest by themselves is nobody's work.
+                let is_work =
+                    |it: &Record| RecordType::parse(&it.line.record_type).is_some_and(|it| !it.about().is_attestation);
+                found.extend(self.record_at(index)?.filter(is_work));
+            }
+            if limits::FOUND_MAX <= found.len() {
+                next = place;
+                break;
+            }
         }
+        Ok((found, Some(next).filter(|next| 0 < *next)))
     }
 
     /// A record; none if the ledger has no such record.

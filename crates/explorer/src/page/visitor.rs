@@ -8,8 +8,9 @@ use std::{
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{Name, Subject};
+use plenary_office::{Office, peers::Peers};
 use plenary_procedure::{
-    state::{Group, IdentityField, Noun, Participant, Visibility},
+    state::{Group, IdentityField, Noun, Visibility},
     values::Pid,
 };
 use plenary_rpc::{
@@ -19,7 +20,6 @@ use plenary_rpc::{
     session::{Session, Sessions},
     view::View,
 };
-use plenary_vault::vault::{Person, Vault};
 
 /// What pages need so that people can work in them.
 pub struct Workplace {
@@ -31,8 +31,10 @@ pub struct Workplace {
     pub documents: Arc<Documents>,
     /// The records that wait for a further signature.
     pub pending: Arc<PendingRecords>,
-    /// People's names, if the node is entrusted with them.
-    pub vault: Option<Vault>,
+    /// People's names and invitations, if the node is entrusted with them.
+    pub office: Arc<Office>,
+    /// The offices of other nodes.
+    pub peers: Arc<dyn Peers>,
     /// Whether a group's members see its names, beside its secretariat and its parent group.
     pub readers_of_names: Visibility,
     /// As whom anybody may sign in; there are none outside a demonstration.
@@ -81,26 +83,23 @@ impl Visitor {
     /// A participant's name, if the vault holds it and the visitor is entitled to it.
     pub(crate) fn name(&self, group: &str, pid: &str) -> Option<String> {
         let mut names = self.names.lock().unwrap_or_else(PoisonError::into_inner);
-        names
-            .entry(format!("{group}/{pid}"))
-            .or_insert_with(|| self.disclose(&Name::parse(group)?, &Pid::parse(pid)?))
-            .clone()
+        names.entry(format!("{group}/{pid}")).or_insert_with(|| self.disclose(group, pid, IdentityField::Name)).clone()
     }
 
-    fn disclose(&self, group: &Name, pid: &Pid) -> Option<String> {
-        let (workplace, who) = (&self.workplace, &self.member().who);
-        let vault = workplace.vault.as_ref()?;
+    /// The same of any field; addresses are for the secretariat and for their owners.
+    pub(crate) fn disclose(&self, group: &str, pid: &str, field: IdentityField) -> Option<String> {
+        let (group, pid) = (&Name::parse(group)?, &Pid::parse(pid)?);
+        let (workplace, who, is_shared) = (&self.workplace, &self.member().who, field != IdentityField::Email);
         let is_entitled = match &self.member().group {
-            Some(own) => own == group && (workplace.readers_of_names == Visibility::Members || who == pid.as_name()),
+            Some(own) => {
+                own == group
+                    && ((is_shared && workplace.readers_of_names == Visibility::Members) || who == pid.as_name())
+            }
             None => workplace
                 .state::<Group>(&format!("{group}/group"))
-                .is_some_and(|it| [it.secretariat.0, it.parent.0].contains(who)),
+                .is_some_and(|it| it.secretariat.0 == *who || (is_shared && it.parent.0 == *who)),
         };
-        // An erasure takes the commitment away, before the vault has heard of it.
-        let participant: Participant =
-            workplace.state(&format!("{group}/participant/{pid}")).filter(|_| is_entitled)?;
-        let person = Person { group, pid, commitments: &participant.commitments, erased: None };
-        Some(vault.disclose(&person, &[IdentityField::Name]).ok()?.first()?.value().to_owned())
+        is_entitled.then(|| Some(workplace.office.disclose(group, pid, field).ok()??.value().to_owned()))?
     }
 }
 

@@ -83,6 +83,25 @@ const FREQUENT: &[(RecordType, &str, &str)] = &[
     (RecordType::LIAISON_APPROVE, "Approve the statement", ""),
     (RecordType::LIAISON_SEND, "Record that it was sent", ""),
     (RecordType::LIAISON_CLOSE, "Close the statement", ""),
+    (RecordType::RULESET, "Bind a group to its terms", "A new group is established next."),
+    (RecordType::GROUP_ESTABLISH, "Establish a group", "Its secretariat can then invite people."),
+    (
+        RecordType::PARTICIPANT_ADMIT,
+        "Admit people",
+        "The ledger then takes their joining records, and they can sign in.",
+    ),
+    (RecordType::ORGANIZATION_REGISTER_LIST, "Register organisations", ""),
+    (RecordType::MEETING_REGISTER_LIST, "Register people", ""),
+    (RecordType::MEETING_CANCEL, "Cancel the meeting", ""),
+    (RecordType::TITLE_CORRECT, "Correct the title", "The record with the error stays as it is."),
+    (RecordType::RECORD_CORRECT, "Correct a date or a count", "The record with the error stays as it is."),
+    (RecordType::RECORD_VOID, "Take it back", "It stays in the ledger, marked void."),
+    (RecordType::ERASURE_REQUEST, "Have personal data erased", "They cannot be brought back."),
+    (
+        RecordType::KEY_RECOVER,
+        "Replace a lost key",
+        "All other keys of that person end. Compare the key's code with them first.",
+    ),
     (RecordType::KEY_ADD, "Add a key", "Your other keys stay in force."),
     (RecordType::KEY_REVOKE, "End a key", "What it has signed stays signed, and its sessions end."),
 ];
@@ -97,9 +116,9 @@ pub(crate) fn consequence(act: RecordType) -> &'static str {
     FREQUENT.iter().find(|(it, ..)| *it == act).map_or("", |(.., follows)| follows)
 }
 
-/// Whether an act is about validators, editions, rule sets or nodes' keys, which are for the command line.
+/// Whether an act is about validators, editions or nodes' keys, which are for the command line.
 pub(crate) fn needs_command(act: RecordType) -> bool {
-    ["validators.", "rules"].iter().any(|start| act.as_str().starts_with(start)) || act == RecordType::KEY_ENTRUST
+    ["validators.", "rules."].iter().any(|start| act.as_str().starts_with(start)) || act == RecordType::KEY_ENTRUST
 }
 
 /// The acts that add to the list at an address.
@@ -115,4 +134,14 @@ pub(crate) fn of_list(page: &str) -> &'static [RecordType] {
         "liaisons" => &[RecordType::LIAISON_RECORD, RecordType::LIAISON_DRAFT],
         _ => &[],
     }
+}
+
+/// The pages that belong with the list at an address, for a member or for the secretariat.
+pub(crate) fn beside_list(page: &str, is_secretariat: bool) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let saved = ["lists/participants", "lists/organisations", "lists/contributions"]
+        .into_iter()
+        .find(|it| it.strip_prefix("lists/") == Some(page));
+    let invitations = (is_secretariat && page == "participants").then_some(("Invitations", "invitations"));
+    let brought = saved.filter(|_| is_secretariat).map(|_| ("Bring in a list", "lists"));
+    [invitations, brought, saved.map(|page| ("Print or save", page))].into_iter().flatten()
 }

@@ -1,4 +1,4 @@
-//! One participant: a pseudonym with its keys and its acts, and never a name.
+//! One participant: a pseudonym with its keys and its acts.
 
 use askama::Template;
 use plenary_rpc::answer::{Contribution, Page, Participant, RecordLine, Role};

@@ -6,7 +6,7 @@ use plenary_rpc::answer::{Receipt, Record};
 use serde_json::Value;
 
 use crate::page::{
-    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, finding::written, format, link,
+    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, finding::written, format, link, offer,
     record_row::summary, request::params,
 };
 
@@ -47,7 +47,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let summary = summary(&record.line.record_type);
     let RecordRow { signers, .. } = RecordRow::of(record.line.clone(), &request.paths, own);
     let page = RecordPage {
-        layout: request.layout(&format::title(&summary)),
+        layout: request.layout(&format::title(&summary)).offering(offer::of_record(request, &record, "mistake")),
         summary,
         signers,
         subjects: record.line.subjects.iter().map(|subject| link::to_subject(subject, &request.paths, own)).collect(),

@@ -8,6 +8,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use plenary_core::Digest;
+use plenary_input::error::InputError;
 use plenary_rpc::{
     limits::BODY_BYTES_MAX,
     reader::Reader,
@@ -19,10 +20,23 @@ use tokio::time::Instant;
 
 use super::{PAGE_TIMEOUT, Site};
 use crate::{
-    desk::{self, entrance, reply::Reply, sent::Sent, typed::Typed},
+    desk::{self, entrance, join, reply::Reply, sent::Sent, subscriptions, typed::Typed},
     page::{Address, Form, PageError, PageRequest, Workplace, error::told},
     response::{harden, refuse, send},
 };
+
+/// What shows that a form is meant.
+#[derive(Clone, Copy, Eq, PartialEq)]
+enum Door {
+    /// The token of a session.
+    Session,
+    /// A fresh challenge.
+    SignIn,
+    /// The code of an invitation, in the form.
+    Join,
+    /// A secret, in the address.
+    Private,
+}
 
 pub(super) async fn answer(site: &Site, workplace: &Arc<Workplace>, address: &Address, request: Request) -> Response {
     let replied = reply(site, Arc::clone(workplace), address.clone(), request).await;
@@ -38,14 +52,21 @@ async fn reply(
     address: Address,
     request: Request,
 ) -> Result<Response, PageError> {
-    let is_entrance = request.uri().path().starts_with(SIGN_IN);
+    let door = match address.parts.first().map(String::as_str) {
+        Some("sign-in") => Door::SignIn,
+        Some("join") => Door::Join,
+        Some("private") => Door::Private,
+        _ => Door::Session,
+    };
     let target = request.uri().to_string();
-    let sent = admit(&workplace, &address, is_entrance, request).await?;
+    let sent = admit(&workplace, &address, door, request).await?;
     let (permit, tally) = (site.permits.take(false).await.map_err(|_| PageError::Busy)?, Arc::clone(&site.tally));
     let working = site.context.read(move |view| {
         let _permit = permit;
         Ok(match &address.visitor {
-            _ if is_entrance => entrance::answer(&address, &workplace, sent),
+            _ if door == Door::SignIn => entrance::answer(&address, &workplace, sent),
+            _ if door == Door::Join => join::answer(&address, &workplace, &sent).map(Reply::Page),
+            _ if door == Door::Private => subscriptions::private(&address, &workplace, &sent),
             Some(visitor) => PageRequest::begin(Reader::new(view), &address, &tally)
                 .and_then(|request| desk::answer(&request, visitor, sent)),
             None => Ok(Reply::to(format!(
@@ -58,12 +79,7 @@ async fn reply(
 }
 
 /// What a request brings: its query, or a form that has the exact origin and a token.
-async fn admit(
-    workplace: &Workplace,
-    address: &Address,
-    is_entrance: bool,
-    request: Request,
-) -> Result<Sent, PageError> {
+async fn admit(workplace: &Workplace, address: &Address, door: Door, request: Request) -> Result<Sent, PageError> {
     let (parts, body) = request.into_parts();
     let (sessions, is_post) = (&workplace.sessions, !parts.method.is_safe());
     let origin = sessions.origin(&parts.headers);
@@ -76,14 +92,17 @@ async fn admit(
             is_at_origin,
         });
     }
-    if !sessions.is_own(&parts.headers) {
+    // A mail program unsubscribes from no page.
+    if door != Door::Private && !sessions.is_own(&parts.headers) {
         return Err(PageError::Foreign);
     }
-    let typed = Typed::read(&body::read(body, BODY_BYTES_MAX).await.map_err(|_| PageError::Address)?)?;
-    let has_token = if is_entrance {
-        Digest::from_hex(typed.one("token")).is_some_and(|challenge| sessions.is_fresh(&challenge))
-    } else {
-        address.visitor.as_ref().is_some_and(|visitor| visitor.session.has_token(typed.one("token")))
+    let typed = Typed::read(&body::read(body, BODY_BYTES_MAX).await.map_err(|_| {
+        InputError::new("the form has more than 1 MB, or was cut off", "go back, and send less at once")
+    })?)?;
+    let has_token = match door {
+        Door::SignIn => Digest::from_hex(typed.one("token")).is_some_and(|challenge| sessions.is_fresh(&challenge)),
+        Door::Session => address.visitor.as_ref().is_some_and(|visitor| visitor.session.has_token(typed.one("token"))),
+        Door::Join | Door::Private => true,
     };
     has_token.then_some(Sent { typed, is_post, origin, is_at_origin }).ok_or(PageError::Foreign)
 }
@@ -101,6 +120,10 @@ async fn respond(site: &Site, mut reply: Reply) -> Result<Response, PageError> {
                 return Ok(
                     ([(header::CONTENT_DISPOSITION, format!("attachment; filename={name}"))], text).into_response()
                 );
+            }
+            Reply::News(text, form) => return Ok(send(StatusCode::OK, text, form)),
+            Reply::Repeat(path) => {
+                return Ok((StatusCode::TEMPORARY_REDIRECT, [(header::LOCATION, path)]).into_response());
             }
             Reply::Go { path, cookie } => {
                 let mut response = (StatusCode::SEE_OTHER, [(header::LOCATION, path)]).into_response();

@@ -12,8 +12,10 @@ use plenary_procedure::{
 use serde::Serialize;
 
 use crate::{
+    cell,
     error::InputError,
     sheet::{Cells, Sheet, word},
+    words::of_name,
 };
 
 /// The heading by which the table is found.
@@ -21,8 +23,6 @@ pub const HEADING: &str = "mode";
 
 /// The columns that are read; a list needs no more of anybody.
 const COLUMNS: [&str; 8] = ["pid", "name", "affiliation", "mode", "category", "country", "organization", "salt"];
-
-const CATEGORIES: &str = "member-state, sector-member, associate, academia, non-member, standards-body or itu";
 
 /// A row of the list.
 #[derive(Clone, Debug, Eq, PartialEq, Serialize)]
@@ -76,7 +76,7 @@ pub fn of(path: &Path, sheet: &Sheet) -> Result<(Vec<Row>, Vec<String>), InputEr
             )
         })?;
         if let Some(name) = &row.name {
-            let person = (words(name), row.affiliation.as_deref().map(word));
+            let person = (of_name(name), row.affiliation.as_deref().map(word));
             let before = people.insert(person, (number, row.pid.is_some()));
             // Two pids are two people, whatever they are called.
             if let Some((first, _)) = before.filter(|(_, has_pid)| !has_pid || row.pid.is_none()) {
@@ -94,8 +94,8 @@ pub fn of(path: &Path, sheet: &Sheet) -> Result<(Vec<Row>, Vec<String>), InputEr
 
 /// Gives rows the pids that belong to their names; whether that leaves no doubt.
 pub fn match_names(rows: &mut [Row], names: &[(Pid, String)]) -> bool {
-    let listed: Vec<_> = rows.iter().map(|row| row.name.as_deref().map(words)).collect();
-    let known: Vec<_> = names.iter().map(|(_, name)| Some(words(name))).collect();
+    let listed: Vec<_> = rows.iter().map(|row| row.name.as_deref().map(of_name)).collect();
+    let known: Vec<_> = names.iter().map(|(_, name)| Some(of_name(name))).collect();
     let mut is_sure = listed.iter().all(Option::is_some);
     for (row, name) in rows.iter_mut().zip(&listed) {
         let Some((_, (pid, _))) = known.iter().zip(names).find(|(known, _)| *known == name) else { continue };
@@ -108,33 +108,22 @@ pub fn match_names(rows: &mut [Row], names: &[(Pid, String)]) -> bool {
     is_sure
 }
 
-/// The words of a name in no order, since `DOE, Jane` is `Jane Doe`.
-fn words(name: &str) -> Vec<String> {
-    let mut words: Vec<String> = name.split([' ', ',', '\u{a0}']).map(word).filter(|word| !word.is_empty()).collect();
-    words.sort();
-    words
-}
-
 /// A column that cannot be read, and the form that it should have.
 type Unread = (&'static str, &'static str);
 
 fn row(columns: &BTreeMap<&str, u32>, cells: &Cells) -> Result<Row, Unread> {
     let cell = |column: &str| cells.get(columns.get(column)?).map(String::as_str);
     let filled = |column: &str| cell(column).filter(|cell| !["-", "n/a"].contains(&cell.to_lowercase().as_str()));
-    let mode = match word(cell("mode").unwrap_or_default()).as_str() {
-        "onsite" | "inperson" | "physical" => Mode::OnSite,
-        "remote" | "online" => Mode::Remote,
-        _ => return Err(("mode", "on-site or remote")),
-    };
-    let category =
-        filled("category").map(|cell| serde_json::from_value(cell.to_lowercase().replace([' ', '_'], "-").into()));
+    let mode = cell("mode").and_then(cell::mode).ok_or(("mode", cell::MODES))?;
+    let category = filled("category").map(|text| cell::category(text).ok_or(("category", cell::CATEGORIES)));
+    let country = filled("country").map(|text| cell::country(text).map(Text).ok_or(("country", Country::FORM)));
     Ok(Row {
         pid: spelled("pid", filled("pid").map(str::to_lowercase))?,
         name: filled("name").map(str::to_owned),
         affiliation: filled("affiliation").map(str::to_owned),
         mode,
-        category: category.transpose().map_err(|_| ("category", CATEGORIES))?,
-        country: spelled("country", filled("country").map(str::to_uppercase))?,
+        category: category.transpose()?,
+        country: country.transpose()?,
         organization: spelled("organization", filled("organization").map(str::to_lowercase))?,
         salt: filled("salt").map(str::to_lowercase),
     })

@@ -7,6 +7,7 @@ use std::{
 };
 
 use plenary_core::Name;
+use plenary_office::mail::relay::{Server, is_mailbox};
 use plenary_rpc::server::host::public_host;
 use toml::{Table, Value};
 
@@ -56,6 +57,8 @@ settings! {
     "web.readers" Readers = "public";
     /// The group that is meant where the ledger has several and none is named.
     "web.group" Name like "fg-dlt";
+    /// Where people reach the nodes of other organisations, by their ids: invitations and mail lead there.
+    "web.sites" Sites = "";
     /// Where this node listens for the others.
     "net.listen" Address = "0.0.0.0:26701";
     /// Where this node reaches the others, by their names on the ledger.
@@ -78,6 +81,18 @@ settings! {
     "vault.folder" Path = "vault";
     /// To whom pages show its names, as the privacy notice says: restricted to secretariat and parent group, or members.
     "vault.readers" Entitled = "restricted";
+    /// The parent group, if its validators may copy this vault; they then tell people what was signed in these pages.
+    "vault.shared_with" Name like "tsag";
+    /// The server that takes the mail of a node with a vault; TLS is demanded unless it is on this machine.
+    "mail.server" MailServer like "smtp://mail.example.org:587";
+    /// Whom mail comes from.
+    "mail.from" Mailbox like "Secretariat <office@example.org>";
+    /// A file with the user and the password for that server, a line each.
+    "mail.credentials" Path like "keys/mail";
+    /// The one node that sends notices and reminders, by its name.
+    "mail.sender" Name like "secretariat";
+    /// The addresses at which organisations are told what their passkeys have signed, by their ids.
+    "mail.organizations" Mailboxes = "";
 }
 
 /// The default of a setting.
@@ -119,6 +134,14 @@ pub enum Kind {
     Entitled,
     /// A part of something, in percent.
     Percent,
+    /// Sites by names: a table of its own in the file.
+    Sites,
+    /// The address of a mail server.
+    MailServer,
+    /// An e-mail address.
+    Mailbox,
+    /// E-mail addresses by names: a table of its own in the file.
+    Mailboxes,
 }
 
 /// Where a value stands.
@@ -182,6 +205,12 @@ impl Kind {
             Self::Machine => "an IP address, such as 192.0.2.1",
             Self::Addresses => "names and addresses, such as operator-a=192.0.2.1:26701, with commas between",
             Self::Path => "a path",
+            Self::Sites => "names and sites, such as operator-a=https://ledger.example.org, with commas between",
+            Self::MailServer => {
+                "smtp:// or smtps:// and a host name, perhaps with a port; a password goes into mail.credentials"
+            }
+            Self::Mailbox => "an e-mail address",
+            Self::Mailboxes => "names and e-mail addresses, such as tsb=office@example.org, with commas between",
             Self::LogForm => "text or json",
             Self::Readers => "public or members",
             Self::Entitled => "restricted or members",
@@ -200,9 +229,11 @@ impl Kind {
             | Self::Path
             | Self::LogForm
             | Self::Entitled
+            | Self::MailServer
+            | Self::Mailbox
             | Self::Readers => Value::String(text.to_owned()),
             Self::Number | Self::Percent => Value::Integer(text.parse().ok()?),
-            Self::Addresses => {
+            Self::Addresses | Self::Sites | Self::Mailboxes => {
                 let pairs = text.split(',').map(str::trim).filter(|pair| !pair.is_empty());
                 let rows = pairs.map(|pair| {
                     let (name, address) = pair.split_once('=')?;
@@ -227,6 +258,10 @@ impl Kind {
             Self::Name => value.as_str().is_some_and(|text| Name::parse(text).is_some()),
             Self::Number => value.as_integer().is_some_and(|number| u32::try_from(number).is_ok()),
             Self::Address => is_address(value),
+            Self::MailServer => value.as_str().and_then(Server::parse).is_some(),
+            Self::Mailbox => value.as_str().is_some_and(is_mailbox),
+            Self::Sites => value.as_table().is_some_and(|table| table.values().all(|it| Self::Site.admits(it))),
+            Self::Mailboxes => value.as_table().is_some_and(|table| table.values().all(|it| Self::Mailbox.admits(it))),
             Self::Machine => value.as_str().is_some_and(|text| text.parse::<IpAddr>().is_ok()),
             Self::Addresses => value.as_table().is_some_and(|table| table.values().all(is_address)),
         }

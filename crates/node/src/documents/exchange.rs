@@ -14,6 +14,7 @@ use plenary_core::{
     hash::Digest,
 };
 use plenary_net::{Event as NetEvent, Handle, Misbehaviour, PeerName, QueryId, RequestKind, limits};
+use plenary_office::Office;
 use plenary_procedure::state::contribution::Visibility;
 use plenary_rpc::{
     documents::readable::{Readable, are_lists_apart},
@@ -54,6 +55,8 @@ pub(crate) enum DocumentRequest {
     ListPending,
     /// What is kept of this pending record?
     ReadPending(Digest),
+    /// A question of one office to another. Only a program that has the second edition of the rules knows it.
+    Office(Vec<u8>),
 }
 
 impl DocumentRequest {
@@ -75,12 +78,13 @@ pub(crate) struct DocumentExchange {
     documents: Arc<Documents>,
     /// The ledger, whose records say who may read a document.
     view: Arc<dyn View>,
+    office: Arc<Office>,
     pending: Mutex<Pending>,
 }
 
 impl DocumentExchange {
-    pub(crate) fn new(net: Handle, documents: Arc<Documents>, view: Arc<dyn View>) -> Self {
-        Self { net, documents, view, pending: Mutex::default() }
+    pub(crate) fn new(net: Handle, documents: Arc<Documents>, view: Arc<dyn View>, office: Arc<Office>) -> Self {
+        Self { net, documents, view, office, pending: Mutex::default() }
     }
 
     /// Asks a node; none if it does not answer.
@@ -152,6 +156,18 @@ impl DocumentExchange {
                     .ok()
                     .flatten()
                     .unwrap_or_default()
+            }
+            DocumentRequest::Office(question) => {
+                let schedule = self.documents.shared.schedule();
+                self.office.answer(
+                    schedule
+                        .current
+                        .seats
+                        .iter()
+                        .find(|seat| seat.peer == peer)
+                        .map(|seat| &seat.validator.organization),
+                    question,
+                )
             }
             DocumentRequest::ListPending if self.has_seat(peer) => self.pending_list(),
             DocumentRequest::ReadPending(id) if self.has_seat(peer) => {

@@ -5,6 +5,7 @@ use std::{fs, sync::Arc};
 use axum::Router;
 use plenary_core::{Clock, Name};
 use plenary_explorer::{Guest, Site, Workplace};
+use plenary_office::{Office, peers::Peers};
 use plenary_procedure::state::Visibility;
 use plenary_rpc::{
     challenge::Requester,
@@ -12,7 +13,6 @@ use plenary_rpc::{
     server::{self, Limit, members::members_only},
     session::{Sessions, with_sessions},
 };
-use plenary_vault::vault::Vault;
 
 use crate::{
     config::Config,
@@ -22,20 +22,25 @@ use crate::{
 };
 
 /// All routes.
-pub(super) fn all(node: &Arc<NodeView>, home: &Home, config: &Config) -> Result<Router, NodeError> {
+pub(super) fn all(
+    node: &Arc<NodeView>,
+    home: &Home,
+    config: &Config,
+    (office, peers): (Arc<Office>, Arc<dyn Peers>),
+) -> Result<Router, NodeError> {
     let (limit, public_url) = (Limit::from(config.web.rate()), config.web.public_url.as_deref());
     let (shelf, pending) = (Arc::clone(&node.documents.shelf), &node.documents.pending);
     let documents = Documents::new(node.clone(), shelf, node.documents.default_readers, limit.clone());
     let documents = Arc::new(documents.map_err(NodeError::Random)?.with_pending(Arc::clone(pending)));
     let sessions = Arc::new(Sessions::new(node.clone(), &config.name, public_url).map_err(NodeError::Random)?);
-    let vault = config.vault.organization.as_ref().map(|_| Vault::open(&home.path().join(&config.vault.folder)));
     let is_demonstration = node.shared.store.ledger().genesis().clock == Clock::Replay && public_url.is_none();
     let site = Site::new(node.clone(), public_url).with(Workplace {
         view: node.clone(),
         sessions: Arc::clone(&sessions),
         documents: Arc::clone(&documents),
         pending: Arc::clone(pending),
-        vault: vault.transpose()?,
+        office,
+        peers,
         readers_of_names: config.vault.readers,
         guests: if is_demonstration { guests(home) } else { Vec::new() },
     });

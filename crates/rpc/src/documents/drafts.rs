@@ -22,6 +22,11 @@ impl Documents {
         self.shelf.read(digest, 0, size).ok()?
     }
 
+    /// The files themselves, for who sees to it that only their readers learn of them.
+    pub fn shelf(&self) -> &plenary_shelf::Shelf {
+        &self.shelf
+    }
+
     /// Keeps what a member has written, until a record names it or it is forgotten.
     pub fn keep_for(&self, writer: &Requester, bytes: &[u8]) -> Result<Digest, Fault> {
         let (digest, size) = (Digest::of(bytes), u64::try_from(bytes.len()).unwrap_or(u64::MAX));

@@ -191,6 +191,12 @@ fn at_home(
         return None;
     }
     findings.push(disk(home, settings.config.disk_reserve()));
+    match plenary_node::check_mail(home, &settings.config) {
+        Ok(is_set) => {
+            findings.extend(is_set.then(|| Finding::well("mail", "its server answers, and lets this node in")))
+        }
+        Err(error) => findings.push(Finding::of("mail", &error.into())),
+    }
     match examine(home, &settings, &mut |now| rebuild::tell(now, screen)) {
         Ok(Outlook::Well) => {}
         Ok(Outlook::Returns(lead)) => findings.push(Finding::odd(

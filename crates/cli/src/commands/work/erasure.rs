@@ -45,7 +45,14 @@ pub fn erase(args: &EraseArgs, session: &Session<'_>, screen: &mut Screen<'_>) -
         ground: parse_word::<RedactionGround>("--ground", &args.ground)?,
     };
     let body = body::to_object(&record).ok_or(Problem::Defect("a redaction is no object"))?;
-    let form = FormArgs { form: None, example: false, at: None, others: args.others.clone(), unsigned: args.unsigned };
+    let form = FormArgs {
+        form: None,
+        example: false,
+        values: Vec::new(),
+        at: None,
+        others: args.others.clone(),
+        unsigned: args.unsigned,
+    };
     screen.say("no node gives out or takes what is erased; 14 days later every node destroys it");
     record::write((RecordType::DOCUMENT_REDACT, body), &form, session, screen)
 }

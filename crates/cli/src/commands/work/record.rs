@@ -1,6 +1,6 @@
 //! `plenary record`: signs and sends record files, which their signers pass on to each other.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use plenary_core::{
     PartialRecord, Signer,
@@ -25,8 +25,13 @@ mod pending;
 /// Carries out a verb.
 pub fn run(verb: &RecordVerb, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     match verb {
-        RecordVerb::Sign { file } => sign(file, session, screen),
-        RecordVerb::Submit { file } => submit(file, session, screen),
+        RecordVerb::Sign { more, .. } | RecordVerb::Submit { more, .. } if screen.is_json() && !more.is_empty() => {
+            Err(Problem::usage("--json tells of one record", "name one file, or leave --json out"))
+        }
+        RecordVerb::Sign { file, more } => sign(&Vec::from_iter([file].into_iter().chain(more)), session, screen),
+        RecordVerb::Submit { file, more } => {
+            [file].into_iter().chain(more).try_fold(Exit::Done, |_, file| submit(file, session, screen))
+        }
         RecordVerb::Make { record_type, form } => {
             forms::record::run(values::parse_record_type("the type", record_type)?, form, session, screen)
         }
@@ -42,17 +47,22 @@ fn read(file: &Path) -> Result<PartialRecord, Problem> {
     Ok(PartialRecord::parse(files::read_text(file, FILE_BYTES_MAX)?.as_bytes())?)
 }
 
-fn sign(file: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let mut partial = read(file)?;
-    check_time(&partial, session)?;
-    check_turn(&partial, session)?;
-    anchors::admit(partial.record().ledger, session.machine)?;
-    screen.say(&describe(&partial));
-    if session.settings.is_dry_run {
-        return submission::show_dry_run(session, screen, &partial, "nothing was signed (dry run)");
+/// All are shown before any is signed.
+fn sign(files: &[&PathBuf], session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
+    let mut partials = files.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
+    for partial in &partials {
+        check_time(partial, session)?;
+        check_turn(partial, session)?;
+        anchors::admit(partial.record().ledger, session.machine)?;
+        screen.say(&describe(partial));
     }
-    submission::sign(session, screen, &session.key()?, &mut partial)?;
-    submission::pass_on(screen, &partial, file)
+    if session.settings.is_dry_run {
+        return partials.iter().try_fold(Exit::Done, |_, it| {
+            submission::show_dry_run(session, screen, it, "nothing was signed (dry run)")
+        });
+    }
+    submission::sign_all(session, screen, &session.key()?, &mut partials)?;
+    partials.iter().zip(files).try_fold(Exit::Done, |_, (partial, file)| submission::pass_on(screen, partial, file))
 }
 
 /// Shows the line, and the commands with which ssh-keygen signs it.

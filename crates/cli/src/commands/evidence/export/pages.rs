@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Pages that are about the node, or that grow with every block; a single block has a page.
-const LEFT_OUT: [&str; 4] = ["api", "blocks", "network", "sign-in"];
+const LEFT_OUT: [&str; 7] = ["api", "blocks", "calendar.ics", "feed.atom", "network", "search", "sign-in"];
 
 /// The page on which files are verified; the copy has the one that needs no node.
 const VERIFY: &str = "/verify";

@@ -1,0 +1,205 @@
+//! A group's meetings and deadlines, and whom each still concerns: what calendars show, and reminders tell.
+
+use std::collections::BTreeSet;
+
+use plenary_core::{Date, Moment, Subject};
+use plenary_input::timezone;
+use plenary_procedure::{
+    state::{self, ObjectionStanding},
+    values::Pid,
+};
+use plenary_rpc::{
+    answer::{Action, Deliverable, Group, Meeting, Participant, PositionLine, Registrant, Role},
+    fault::Fault,
+    json::Time,
+    reader::{Params, Reader},
+};
+use serde::de::DeserializeOwned;
+
+/// When something is.
+#[derive(Clone, Copy, Debug)]
+pub enum When {
+    /// From a first day to a last one.
+    Days(Date, Date),
+    /// The last moment that is in time.
+    Due(Moment),
+}
+
+/// Whom a date concerns, by their ids.
+#[derive(Clone, Debug)]
+enum Concern {
+    AllBut(BTreeSet<String>),
+    Only(BTreeSet<String>),
+}
+
+/// A meeting or a deadline.
+#[derive(Clone, Debug)]
+pub struct Appointment {
+    /// What it is within the group, for ever, such as `meeting/1/registration`.
+    pub id: String,
+    /// What it is, in words of our own.
+    pub summary: String,
+    /// The title of what it is about.
+    pub title: String,
+    /// Where it is.
+    pub place: Option<String>,
+    /// When it is.
+    pub when: When,
+    /// The page about it, within the group.
+    pub page: String,
+    /// A number that grows with each change.
+    pub revision: u64,
+    /// Whether it does not take place.
+    pub is_cancelled: bool,
+    concern: Concern,
+}
+
+impl Appointment {
+    /// Whether somebody has yet to see to it.
+    pub fn concerns(&self, who: &str) -> bool {
+        match &self.concern {
+            Concern::AllBut(done) => !done.contains(who),
+            Concern::Only(some) => some.contains(who),
+        }
+    }
+}
+
+/// All of a group's.
+pub fn of(reader: Reader<'_>, group: &Group) -> Result<Vec<Appointment>, Fault> {
+    let mut dates = Dates { reader, group, roles: Vec::new(), found: Vec::new() };
+    dates.roles =
+        reader.walk("group_listRoles", Params::from_iter([("group".into(), group.id.as_str().into())]), usize::MAX)?.0;
+    reader.all(&group.id)?.iter().try_for_each(|it| dates.meeting(it))?;
+    reader.all(&group.id)?.iter().try_for_each(|it| dates.deliverable(it))?;
+    reader.all(&group.id)?.iter().try_for_each(|it| dates.action(it))?;
+    Ok(dates.found)
+}
+
+/// Whether somebody has come after the deliverable's call was opened, and can only comment on it (R114).
+pub fn came_later(reader: Reader<'_>, deliverable: &Deliverable, pid: &str) -> Result<bool, Fault> {
+    let (group, own) = (&deliverable.group, format!("{}/participant/{pid}", deliverable.group));
+    let call =
+        reader.state::<state::Deliverable>(&format!("{group}/deliverable/{}", deliverable.id))?.and_then(|it| it.call);
+    let Some((call, person)) = call.zip(reader.state::<state::Participant>(&own)?) else { return Ok(false) };
+    // A delegate speaks for an organisation, which may have been there before.
+    if let Some(id) = &person.organization
+        && let Some((role, pid)) =
+            reader.state::<state::Role>(&format!("{group}/role/delegate/{id}"))?.zip(Pid::parse(pid))
+        && role.is_held_by(&pid, reader.view().now())
+        && reader
+            .state::<state::Organization>(&format!("organization/{id}"))?
+            .is_some_and(|it| it.registered <= call.opened)
+    {
+        return Ok(false);
+    }
+    let away = reader.state::<state::Leave>(&format!("{own}/leave"))?.filter(|it| it.is_own && it.left <= call.opened);
+    Ok(Some(call.opened) < away.and_then(|it| it.returned).or_else(|| person.keys.periods().first().map(|it| it.from)))
+}
+
+struct Dates<'a> {
+    reader: Reader<'a>,
+    group: &'a Group,
+    roles: Vec<Role>,
+    found: Vec<Appointment>,
+}
+
+impl Dates<'_> {
+    /// An appointment for everybody, about the one of a kind that has this id and title.
+    fn about(&self, (kind, id, title): (&str, &str, &str), summary: String, when: When) -> Result<Appointment, Fault> {
+        let subject = Subject::parse(&format!("{}/{kind}/{id}", self.group.id));
+        let found = subject.map(|subject| self.reader.view().subject(&subject)).transpose()?.flatten();
+        Ok(Appointment {
+            id: format!("{kind}/{id}"),
+            summary,
+            title: title.to_owned(),
+            place: None,
+            when,
+            page: format!("{kind}s/{id}"),
+            revision: found.map_or(0, |it| it.slot.chain.count),
+            is_cancelled: false,
+            concern: Concern::AllBut(BTreeSet::new()),
+        })
+    }
+
+    fn list<T: DeserializeOwned>(&self, method: &str, id: &str) -> Result<Vec<T>, Fault> {
+        let params = Params::from_iter([("id".into(), format!("{}/{id}", self.group.id).into())]);
+        Ok(self.reader.walk(method, params, usize::MAX)?.0)
+    }
+
+    fn holders(&self, role: &str) -> Vec<String> {
+        let holders = self.roles.iter().filter(|it| it.role == role).flat_map(|it| &it.holders);
+        holders.filter(|it| it.is_in_office(Time(self.reader.view().now()))).map(|it| it.participant.clone()).collect()
+    }
+
+    fn meeting(&mut self, it: &Meeting) -> Result<(), Fault> {
+        let Some((first, last)) = Date::parse(&it.starts).zip(Date::parse(&it.ends)) else { return Ok(()) };
+        let mut meeting =
+            self.about(("meeting", &it.id, &it.title), format!("Meeting {}", it.id), When::Days(first, last))?;
+        meeting.is_cancelled = it.cancelled.is_some();
+        let due = |word: &str, summary: &str, time: Time| Appointment {
+            id: format!("{}/{word}", meeting.id),
+            summary: format!("{summary} for meeting {}", it.id),
+            when: When::Due(time.0),
+            ..meeting.clone()
+        };
+        self.found.push(due("contributions", "Contributions are due", it.contributions.instant));
+        if it.closed.is_none() {
+            let registered = self.list::<Registrant>("meeting_listParticipants", &it.id)?;
+            let concern = Concern::AllBut(registered.into_iter().map(|it| it.participant).collect());
+            let ends = it.registration.as_ref().map(|deadline| deadline.instant);
+            let ends = ends.map_or_else(|| self.registration_by_terms(it, first), |ends| Ok(Some(ends)))?;
+            self.found
+                .extend(ends.map(|ends| Appointment { concern, ..due("registration", "Registration ends", ends) }));
+        }
+        self.found.push(Appointment { place: it.place.clone(), ..meeting });
+        Ok(())
+    }
+
+    /// Where a notice sets no day for registering, the terms do.
+    fn registration_by_terms(&self, meeting: &Meeting, first: Date) -> Result<Option<Time>, Fault> {
+        let rules = self.reader.state::<state::Ruleset>(&format!("{}/ruleset", self.group.id))?;
+        let day = rules.and_then(|rules| first.minus_days(rules.parameters.registration_days));
+        Ok(day.and_then(|day| timezone::end_of(&meeting.zone, day).ok()).map(Time))
+    }
+
+    fn deliverable(&mut self, it: &Deliverable) -> Result<(), Fault> {
+        let about = ("deliverable", it.id.as_str(), it.title.as_str());
+        if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open") {
+            let positions = self.list::<PositionLine>("deliverable_listPositions", &it.id)?;
+            let objectors = it.objections.iter().filter(|it| it.call == call.id).map(|it| it.by.clone());
+            let answered = positions.into_iter().map(|it| it.by).chain(objectors);
+            let mut done: BTreeSet<String> =
+                answered.flat_map(|by| self.holders(&format!("delegate/{by}")).into_iter().chain([by])).collect();
+            for person in self.reader.all::<Participant>(&it.group)? {
+                done.extend(came_later(self.reader, it, &person.id)?.then_some(person.id));
+            }
+            let ends = self.about(about, format!("Call {} ends", call.id), When::Due(call.closes.0))?;
+            self.found.push(Appointment { id: format!("call/{}", call.id), concern: Concern::AllBut(done), ..ends });
+        }
+        let state = self.reader.state::<state::Deliverable>(&format!("{}/deliverable/{}", it.group, it.id))?;
+        for objection in
+            state.iter().flat_map(|it| &it.objections).filter(|it| it.standing == ObjectionStanding::Raised)
+        {
+            let Some(due) = objection.answer_by else { continue };
+            let asked =
+                self.about(about, format!("The objector's answer is due on {}", objection.number), When::Due(due.0))?;
+            let concern = Concern::Only([objection.signed_by.to_string()].into());
+            self.found.push(Appointment { id: format!("objection/{}", objection.number), concern, ..asked });
+        }
+        Ok(())
+    }
+
+    fn action(&mut self, it: &Action) -> Result<(), Fault> {
+        let due = Date::parse(&it.due)
+            .filter(|_| it.outcome.is_none())
+            .and_then(|day| timezone::end_of(&self.group.zone, day).ok());
+        let Some(due) = due else { return Ok(()) };
+        let role =
+            it.role.iter().chain(&it.scope).cloned().collect::<Vec<_>>().join("/").replace("working-group-", "wg-");
+        let office = (role == "secretariat").then(|| self.group.secretariat.clone());
+        let concern = Concern::Only(self.holders(&role).into_iter().chain(it.owner.clone()).chain(office).collect());
+        let action = self.about(("action", &it.id, &it.title), format!("Action {} is due", it.id), When::Due(due))?;
+        self.found.push(Appointment { concern, ..action });
+        Ok(())
+    }
+}
