@@ -93,26 +93,32 @@ pub struct Outcome {
 impl Outcome {
     /// Writes the outcome line, with its line feed.
     pub fn to_line(&self) -> Result<Vec<u8>, JsonError> {
-        let findings = self.findings.iter().map(|finding| {
-            Value::Object(Object::from_iter([
-                ("clause".to_owned(), finding.clause.as_str().into()),
-                ("facts".to_owned(), Value::Object(finding.facts.clone())),
-                ("result".to_owned(), finding.result.as_str().into()),
-                ("rule".to_owned(), finding.rule.as_str().into()),
-            ]))
-        });
-        let mut line = Object::from_iter([
-            ("findings".to_owned(), findings.collect()),
-            ("height".to_owned(), self.height.as_u64().into()),
-            ("kind".to_owned(), "outcome".into()),
-            ("subjects".to_owned(), self.subjects.iter().map(|subject| Value::from(subject.as_str())).collect()),
-            ("time".to_owned(), self.time.to_string().into()),
-            ("v".to_owned(), 1.into()),
-        ]);
-        if let Some(number) = &self.number {
-            line.insert("number".to_owned(), number.as_str().into());
+        // Every validator writes one for every record, so no tree is built: the fields stand here in canonical order.
+        let mut line = String::with_capacity(json::USUAL_BYTES);
+        line.push_str(r#"{"findings":["#);
+        for (index, finding) in self.findings.iter().enumerate() {
+            line.push_str(if index == 0 { r#"{"clause":"# } else { r#",{"clause":"# });
+            json::write_text(&finding.clause, &mut line)?;
+            line.push_str(r#","facts":"#);
+            json::write_object(&finding.facts, json::DEPTH_MAX - 3, &mut line)?;
+            line.extend([r#","result":""#, finding.result.as_str(), r#"","rule":"#]);
+            json::write_text(&finding.rule, &mut line)?;
+            line.push('}');
         }
-        json::write_line(&line)
+        line.push_str(r#"],"height":"#);
+        json::write_value(&self.height.as_u64().into(), 0, &mut line)?;
+        line.push_str(r#","kind":"outcome""#);
+        if let Some(number) = &self.number {
+            line.push_str(r#","number":"#);
+            json::write_text(number, &mut line)?;
+        }
+        line.push_str(r#","subjects":["#);
+        for (index, subject) in self.subjects.iter().enumerate() {
+            line.push_str(if index == 0 { "" } else { "," });
+            json::write_text(subject.as_str(), &mut line)?;
+        }
+        line.extend([r#"],"time":""#, &self.time.to_string(), r#"","v":1}"#, "\n"]);
+        Ok(line.into_bytes())
     }
 
     /// Reads an outcome line.
@@ -235,7 +241,7 @@ impl<'a> RecordEntry<'a> {
     /// Splits an entry before its last line.
     pub fn split(entry: &'a [u8]) -> Option<Self> {
         let before_last = entry.strip_suffix(b"\n")?;
-        let at = before_last.iter().rposition(|byte| *byte == b'\n')?.checked_add(1)?;
+        let at = memchr::memrchr(b'\n', before_last)?.checked_add(1)?;
         let (file, outcome) = entry.split_at_checked(at)?;
         Some(Self { file, outcome })
     }

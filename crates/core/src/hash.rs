@@ -39,15 +39,20 @@ impl Digest {
 
     /// The 64 lower-case hexadecimal digits without the prefix.
     pub fn to_hex(&self) -> String {
-        hex::encode(self.0)
+        self.with_hex(str::to_owned)
+    }
+
+    fn with_hex<T>(&self, take: impl FnOnce(&str) -> T) -> T {
+        let mut digits = [0; 64];
+        let written = hex::encode_to_slice(self.0, &mut digits).ok();
+        take(written.and_then(|()| str::from_utf8(&digits).ok()).unwrap_or_default())
     }
 
     /// Reads 64 lower-case hexadecimal digits.
     pub fn from_hex(text: &str) -> Option<Self> {
         let mut bytes = [0; 32];
         hex::decode_to_slice(text, &mut bytes).ok()?;
-        let digest = Self(bytes);
-        (digest.to_hex() == text).then_some(digest)
+        (!text.bytes().any(|digit| digit.is_ascii_uppercase())).then_some(Self(bytes))
     }
 
     /// Reads `sha256:` followed by 64 lower-case hexadecimal digits.
@@ -58,7 +63,7 @@ impl Digest {
 
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "sha256:{}", self.to_hex())
+        self.with_hex(|digits| write!(f, "sha256:{digits}"))
     }
 }
 

@@ -18,6 +18,9 @@ pub const DEPTH_MAX: usize = 16;
 /// The first integer that a line cannot hold: doubles are exact only below it.
 pub const INTEGER_END: u64 = 1 << 53;
 
+/// What most lines fit into.
+pub(crate) const USUAL_BYTES: usize = 1_024;
+
 /// Why bytes are not a canonical JSON line.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
 pub enum JsonError {
@@ -80,13 +83,13 @@ pub fn read_line(bytes: &[u8], limit: usize) -> Result<Object, JsonError> {
 
 /// Writes `object` as its canonical line, with the line feed.
 pub fn write_line(object: &Object) -> Result<Vec<u8>, JsonError> {
-    let mut text = String::new();
+    let mut text = String::with_capacity(USUAL_BYTES);
     write_object(object, DEPTH_MAX, &mut text)?;
     text.push('\n');
     Ok(text.into_bytes())
 }
 
-fn write_value(value: &Value, depth: usize, out: &mut String) -> Result<(), JsonError> {
+pub(crate) fn write_value(value: &Value, depth: usize, out: &mut String) -> Result<(), JsonError> {
     match value {
         Value::Null => Err(JsonError::Null),
         Value::Bool(flag) => {
@@ -117,7 +120,7 @@ fn write_array(items: &[Value], depth: usize, out: &mut String) -> Result<(), Js
     Ok(())
 }
 
-fn write_object(object: &Object, depth: usize, out: &mut String) -> Result<(), JsonError> {
+pub(crate) fn write_object(object: &Object, depth: usize, out: &mut String) -> Result<(), JsonError> {
     let depth = depth.checked_sub(1).ok_or(JsonError::Depth)?;
     // The keys are ASCII, so the order of bytes is the order of UTF-16 units.
     let mut members: Vec<_> = object.iter().collect();
@@ -139,14 +142,18 @@ fn write_object(object: &Object, depth: usize, out: &mut String) -> Result<(), J
     Ok(())
 }
 
-fn write_text(text: &str, out: &mut String) -> Result<(), JsonError> {
-    check_text(text)?;
+pub(crate) fn write_text(text: &str, out: &mut String) -> Result<(), JsonError> {
     out.push('"');
-    if !text.contains(['"', '\\', '\n']) {
+    // Without an early end, so that many bytes are looked at in one step.
+    if text
+        .bytes()
+        .fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~') & (byte != b'"') & (byte != b'\\'))
+    {
         out.push_str(text);
         out.push('"');
         return Ok(());
     }
+    check_text(text)?;
     for character in text.chars() {
         match character {
             '"' => out.push_str("\\\""),

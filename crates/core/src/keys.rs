@@ -1,6 +1,10 @@
 //! The keys of validators and nodes; those of members are OpenSSH keys (`signature`).
 
-use std::fmt;
+use std::{
+    collections::BTreeMap,
+    fmt,
+    sync::{Mutex, PoisonError},
+};
 
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 use serde::{Deserialize, Serialize};
@@ -42,9 +46,27 @@ impl fmt::Debug for ValidatorKey {
     }
 }
 
+/// The points of sound keys that were read lately: to find one takes a tenth of a verification.
+///
+/// What is in here changes no result.
+static POINTS: Mutex<BTreeMap<[u8; 32], VerifyingKey>> = Mutex::new(BTreeMap::new());
+
+/// The most of them, some three megabytes.
+const POINTS_MAX: usize = 8_192;
+
 /// Reads a public key that is canonical and not of small order.
 pub fn sound_key(bytes: &[u8; 32]) -> Option<VerifyingKey> {
-    if is_canonical(bytes) { VerifyingKey::from_bytes(bytes).ok().filter(|key| !key.is_weak()) } else { None }
+    let points = || POINTS.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = points().get(bytes) {
+        return Some(*known);
+    }
+    let key = VerifyingKey::from_bytes(bytes).ok().filter(|key| is_canonical(bytes) && !key.is_weak())?;
+    let mut points = points();
+    if POINTS_MAX <= points.len() {
+        points.clear();
+    }
+    points.insert(*bytes, key);
+    Some(key)
 }
 
 /// Whether the coordinate in `bytes` is below the field's prime, 2^255 - 19.

@@ -200,10 +200,9 @@ impl<N: TreeNodes> Tree<N> {
         let mut id = NodeId { level: 0, index };
         let mut hash = leaf;
         let mut changes = vec![(id, hash)];
-        for sibling in siblings(id, size) {
-            if !is_complete(NodeId { level: sibling.id.level, index: sibling.id.index | 1 }, size) {
-                break;
-            }
+        while is_complete(NodeId { index: id.index | 1, ..id }, size) {
+            let side = if id.index & 1 == 1 { Side::Left } else { Side::Right };
+            let sibling = Sibling { id: NodeId { index: id.index ^ 1, ..id }, side };
             hash = sibling.join(hash, &stored(self, sibling.id)?);
             id = NodeId { level: sibling.id.level.saturating_add(1), index: sibling.id.index >> 1 };
             changes.push((id, hash));

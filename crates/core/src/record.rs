@@ -230,7 +230,7 @@ impl RecordFile {
         if bytes.len() > FILE_BYTES_MAX {
             return Err(RecordError::TooLong(bytes.len()));
         }
-        let line_bytes = bytes.iter().position(|byte| *byte == b'\n').map_or(bytes.len(), |at| at.saturating_add(1));
+        let line_bytes = line_of(bytes).len();
         let (line, armour) = bytes.split_at_checked(line_bytes).unwrap_or((bytes, &[]));
         let record = Record::from_line(line)?;
         let mut rest = str::from_utf8(armour).map_err(|_| RecordError::Trailing)?;
@@ -313,7 +313,7 @@ impl VerifiedRecord {
 
 /// The line that is signed, with its line feed: the first of a record file, and of the entry that holds one.
 pub fn line_of(file: &[u8]) -> &[u8] {
-    file.split_inclusive(|byte| *byte == b'\n').next().unwrap_or_default()
+    memchr::memchr(b'\n', file).and_then(|at| file.get(..=at)).unwrap_or(file)
 }
 
 /// The id of the record in a file or an entry, whatever follows its line.
@@ -325,8 +325,7 @@ pub fn id_of(file: &[u8]) -> Digest {
 ///
 /// Its first line is canonical JSON, so `type` and `v` are the last fields.
 pub fn type_of(file: &[u8]) -> Option<&str> {
-    let line = file.split(|byte| *byte == b'\n').next()?;
-    let (fields, _) = str::from_utf8(line).ok()?.rsplit_once("\",\"v\":")?;
+    let (fields, _) = str::from_utf8(line_of(file)).ok()?.rsplit_once("\",\"v\":")?;
     Some(fields.rsplit_once("\"type\":\"")?.1)
 }
 

@@ -19,14 +19,13 @@ use self::passkey::{Assertion, Passkey, PasskeySignature};
 use crate::keys;
 
 pub mod passkey;
+mod plain;
 
 /// The longest armoured signature of an Ed25519 key, in bytes; a hardware key's takes about 400.
 pub const ARMOUR_BYTES_MAX: usize = 1_024;
 
 /// The longest name of what a hardware key is bound to.
 const APPLICATION_BYTES_MAX: usize = 64;
-
-const ARMOUR_END: &str = "-----END SSH SIGNATURE-----\n";
 
 /// Why a key or a signature is refused.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
@@ -159,9 +158,12 @@ fn is_application(text: &str) -> bool {
 
 impl fmt::Display for MemberKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.passkey() {
-            Some(passkey) => passkey.fmt(f),
-            None => f.write_str(&PublicKey::from(self.data()).to_openssh().map_err(|_| fmt::Error)?),
+        match &self.kind {
+            KeyKind::Passkey(passkey) => passkey.fmt(f),
+            KeyKind::Ed25519 => f.write_str(&plain::key_text(&self.public)),
+            KeyKind::SecurityKey { .. } => {
+                f.write_str(&PublicKey::from(self.data()).to_openssh().map_err(|_| fmt::Error)?)
+            }
         }
     }
 }
@@ -197,6 +199,9 @@ struct Ed25519Signature {
 impl Signature {
     /// Reads one armoured signature made for `namespace`.
     pub fn parse(armour: &str, namespace: &'static str) -> Result<Self, SignatureError> {
+        if let Some(signature) = Self::parse_plain(armour, namespace) {
+            return Ok(signature);
+        }
         Self::parse_ed25519(armour, namespace).or_else(|error| {
             let signature = PasskeySignature::parse(armour).ok_or(error)?;
             if signature.namespace != namespace {
@@ -204,6 +209,12 @@ impl Signature {
             }
             Ok(Self { key: signature.key.clone().into(), scheme: Scheme::Passkey(signature) })
         })
+    }
+
+    fn parse_plain(armour: &str, namespace: &str) -> Option<Self> {
+        let (public, bytes) = plain::read(armour, namespace)?;
+        let scheme = Scheme::Ed25519(Ed25519Signature { point: keys::sound_key(&public)?, bytes, trailer: Vec::new() });
+        Some(Self { key: MemberKey { kind: KeyKind::Ed25519, public }, scheme })
     }
 
     fn parse_ed25519(armour: &str, namespace: &'static str) -> Result<Self, SignatureError> {
@@ -250,7 +261,7 @@ impl Signature {
 
     /// Splits `text` after its first armoured signature.
     pub fn split(text: &str) -> Option<(&str, &str)> {
-        let at = text.find(ARMOUR_END)?.checked_add(ARMOUR_END.len())?;
+        let at = memchr::memmem::find(text.as_bytes(), plain::END.as_bytes())?.checked_add(plain::END.len())?;
         text.split_at_checked(at)
     }
 
@@ -341,6 +352,25 @@ mod tests {
         ];
         for text in altered {
             assert_eq!(Signature::parse(&text, NAMESPACE), Err(SignatureError::Armour), "{text}");
+        }
+    }
+
+    #[test]
+    fn the_short_way_reads_nothing_otherwise_than_the_library() {
+        // One for each length of the padding.
+        for namespace in [NAMESPACE, "plenary-read", "plenary-reads"] {
+            let armour = sign(&secret(), b"one\n", namespace).unwrap();
+            let key = Signature::parse_plain(&armour, namespace).unwrap().key;
+            assert_eq!(key.to_string(), PublicKey::from(key.data()).to_openssh().unwrap());
+            for (before, after) in (0..armour.len()).map(|at| armour.split_at(at)) {
+                let others = ('\0'..='~').map(String::from).chain([String::new()]);
+                for text in others.flat_map(|other| [after, &after[1..]].map(|after| [before, &other, after].concat()))
+                {
+                    if let Some(short) = Signature::parse_plain(&text, namespace) {
+                        assert_eq!(Ok(short), Signature::parse_ed25519(&text, namespace), "{text}");
+                    }
+                }
+            }
         }
     }
 

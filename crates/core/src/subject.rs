@@ -61,7 +61,7 @@ impl Chain {
     /// The bytes of the subject's leaf in the tree of slots: name, count and
     /// head in hexadecimal digits, a line each.
     pub fn slot_leaf(&self, subject: &Subject) -> Vec<u8> {
-        format!("{subject}\n{}\n{}\n", self.count, self.head.to_hex()).into_bytes()
+        [subject.as_str(), "\n", &self.count.to_string(), "\n", &self.head.to_hex(), "\n"].concat().into_bytes()
     }
 
     /// Reads the one spelling of a slot's leaf.

@@ -1,0 +1,36 @@
+//! The text of `ssh-ed25519` keys and signatures, which nearly every record has.
+//!
+//! Their fields have fixed lengths, so that they are read without the library, whose base64 is made for secrets and is
+//! slow. Only what the library would write is read here; whatever else there is, it judges itself.
+
+use base64::{Engine as _, prelude::BASE64_STANDARD};
+
+const BEGIN: &str = "-----BEGIN SSH SIGNATURE-----\n";
+pub(super) const END: &str = "-----END SSH SIGNATURE-----\n";
+
+/// The characters in a line of armour.
+const WIDTH: usize = 70;
+
+/// What stands before the key, and before the signature (OpenSSH, `PROTOCOL.sshsig`); each field has its length before it.
+const PREAMBLE: &[u8] = b"SSHSIG\0\0\0\x01\0\0\0\x33";
+const BEFORE_KEY: &[u8] = b"\0\0\0\x0bssh-ed25519\0\0\0\x20";
+const BEFORE_SIGNATURE: &[u8] = b"\0\0\0\0\0\0\0\x06sha512\0\0\0\x53\0\0\0\x0bssh-ed25519\0\0\0\x40";
+
+/// A public key as OpenSSH writes it.
+pub(super) fn key_text(public: &[u8; 32]) -> String {
+    ["ssh-ed25519 ", &BASE64_STANDARD.encode([BEFORE_KEY, public].concat())].concat()
+}
+
+/// The key and the signature in an armour for `namespace`.
+pub(super) fn read(armour: &str, namespace: &str) -> Option<([u8; 32], [u8; 64])> {
+    let lines = armour.strip_prefix(BEGIN)?.strip_suffix(END)?.as_bytes();
+    let mut text = Vec::with_capacity(lines.len());
+    for line in lines.chunks(WIDTH + 1) {
+        text.extend_from_slice(line.strip_suffix(b"\n").filter(|line| !line.is_empty())?);
+    }
+    let blob = BASE64_STANDARD.decode(text).ok()?;
+    let (public, rest) = blob.strip_prefix(PREAMBLE)?.strip_prefix(BEFORE_KEY)?.split_first_chunk()?;
+    let length = u32::try_from(namespace.len()).ok().filter(|length| 0 < *length)?;
+    let rest = rest.strip_prefix(&length.to_be_bytes())?.strip_prefix(namespace.as_bytes())?;
+    Some((*public, rest.strip_prefix(BEFORE_SIGNATURE)?.try_into().ok()?))
+}
