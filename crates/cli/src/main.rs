@@ -5,6 +5,9 @@ use std::{
     process::{self, ExitCode},
 };
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     let tell = panic::take_hook();
     // After a panic no thread may go on: the node is restarted, and reads its state from the disk.
