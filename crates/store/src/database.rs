@@ -181,6 +181,11 @@ pub(crate) struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Refuses to go on after a write has failed.
+    pub(crate) fn check_usable(&self) -> Result<(), Error> {
+        self.database.check_usable()
+    }
+
     /// The value under `key`, if there is one.
     pub(crate) fn get<T>(&self, key: &Key, read: impl FnOnce(&[u8]) -> Option<T>) -> Result<Option<T>, Error> {
         self.database.check_usable()?;

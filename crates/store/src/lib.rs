@@ -10,6 +10,7 @@
 //! stands in `settings`. No other crate sees RocksDB.
 
 mod batch;
+mod cache;
 mod database;
 mod earlier;
 mod error;

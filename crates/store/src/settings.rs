@@ -37,6 +37,9 @@ const BACKGROUND_JOBS: i32 = 2;
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
 const BLOOM_BITS: f64 = 10.0;
 
+/// The part of such a buffer that its filter takes.
+const BUFFER_FILTER_SHARE: f64 = 0.01;
+
 /// Blocks of text, in bytes: compress well.
 const TEXT_BLOCK_BYTES: usize = 16 << 10;
 
@@ -100,6 +103,11 @@ fn settings(column: Column, cache: &Cache) -> Options {
     options.set_block_based_table_factory(&table);
     options.set_compression_type(compression);
     options.set_write_buffer_size(WRITE_BUFFER_BYTES);
+    // Each new record, and each new subject, is looked for before it is there.
+    if [Column::Records, Column::Slots, Column::States].contains(&column) {
+        options.set_memtable_whole_key_filtering(true);
+        options.set_memtable_prefix_bloom_ratio(BUFFER_FILTER_SHARE);
+    }
     options
 }
 

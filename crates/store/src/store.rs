@@ -13,6 +13,7 @@ use plenary_procedure::{
 
 use crate::{
     batch,
+    cache::StateCache,
     database::{Change, Database, Durability},
     error::{Cause, Error, Fault},
     page::{Evidence, Mention},
@@ -27,6 +28,7 @@ pub struct Store {
     ledger: Ledger,
     /// What the last commit led to; it moves once the block is on the disk.
     head: RwLock<Head>,
+    states: StateCache,
     /// Held while something is written: a block must extend the head that it was checked against.
     writer: Mutex<()>,
 }
@@ -39,7 +41,13 @@ impl Store {
         let database = Database::create(path)?;
         let changes = batch::genesis(&database.reader()?, ledger, genesis)?;
         database.write(&changes, Durability::Synced)?;
-        Ok(Self { database, ledger: ledger.clone(), head: RwLock::new(genesis.head), writer: Mutex::new(()) })
+        Ok(Self {
+            database,
+            ledger: ledger.clone(),
+            head: RwLock::new(genesis.head),
+            states: StateCache::new(genesis.head.block),
+            writer: Mutex::new(()),
+        })
     }
 
     /// Opens a ledger, whichever it is, and checks that its head is sound.
@@ -50,7 +58,13 @@ impl Store {
         let ledger = view.reader().need(&Key::genesis(), |line| Ledger::found(line).ok())?;
         check_head(&view, &ledger)?;
         drop(view);
-        Ok(Self { database, ledger, head: RwLock::new(head), writer: Mutex::new(()) })
+        Ok(Self {
+            database,
+            ledger,
+            head: RwLock::new(head),
+            states: StateCache::new(head.block),
+            writer: Mutex::new(()),
+        })
     }
 
     /// The same store in a program that has the editions of the rules up to `newest` alone.
@@ -99,7 +113,7 @@ impl Store {
 
     /// The ledger as it is now, for as long as the view lives.
     pub fn view(&self) -> Result<View<'_>, Error> {
-        View::take(self.database.reader()?)
+        Ok(View::take(self.database.reader()?)?.with(&self.states))
     }
 
     /// Writes a block and all that it changes; on the disk when this returns.
@@ -126,6 +140,7 @@ impl Store {
         let changes = batch::next(view.reader(), &view.head(), block, certificate, delta)?;
         drop(view);
         self.database.write(&changes, durability)?;
+        self.states.advance(delta);
         *self.head.write().unwrap_or_else(PoisonError::into_inner) = delta.head;
         drop(writer);
         Ok(())

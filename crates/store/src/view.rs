@@ -9,6 +9,7 @@ use plenary_procedure::{
 };
 
 use crate::{
+    cache::StateCache,
     database::Reader,
     error::{Error, Fault},
     page::{ChainLink, Checkpoint, Entries, Evidence, Fate, Mention, PAGE_BYTES_MAX, Page},
@@ -25,12 +26,17 @@ use crate::{
 pub struct View<'a> {
     reader: Reader<'a>,
     head: Head,
+    states: Option<&'a StateCache>,
 }
 
 impl<'a> View<'a> {
     pub(crate) fn take(reader: Reader<'a>) -> Result<Self, Error> {
         let head = reader.need(&Key::head(), value::read_head)?;
-        Ok(Self { reader, head })
+        Ok(Self { reader, head, states: None })
+    }
+
+    pub(crate) fn with(self, states: &'a StateCache) -> Self {
+        Self { states: Some(states), ..self }
     }
 
     pub(crate) const fn reader(&self) -> &Reader<'a> {
@@ -313,7 +319,12 @@ impl Base for View<'_> {
     }
 
     fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Error> {
-        self.reader.get(&Key::state(subject), value::read_state)
+        self.reader.check_usable()?;
+        let read = || self.reader.get(&Key::state(subject), |bytes| Some((value::read_state(bytes)?, bytes.len())));
+        match self.states {
+            Some(states) => states.get((self.head.block, subject), read),
+            None => Ok(read()?.map(|(state, _)| state)),
+        }
     }
 
     fn slot(&self, subject: &Subject) -> Result<Option<Slot>, Error> {

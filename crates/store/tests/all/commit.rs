@@ -183,3 +183,21 @@ fn read_until(store: &Store, done: &AtomicBool) -> usize {
     assert!(seen.is_sorted());
     seen.len()
 }
+
+#[test]
+fn of_two_proposals_the_decided_one_alone_changes_what_is_read() {
+    for (decided, lost) in [(GROUP, MEETING), (MEETING, GROUP)] {
+        let directory = tempdir().unwrap();
+        let store = found(&directory.path().join("ledger"));
+        let has =
+            |view: &plenary_store::View<'_>| [decided, lost].map(|name| view.state(&subject(name)).unwrap().is_some());
+        let before = store.view().unwrap();
+        let [(block, delta), _] = [decided, lost].map(|name| next(&before, store.ledger(), &[&[name]]));
+        assert_eq!(has(&before), [false, false]);
+        store.commit(&block, &certificate(&block), &delta).unwrap();
+        // Neither of an older and a newer view gets what the other has read.
+        for _ in 0..2 {
+            assert_eq!((has(&before), has(&store.view().unwrap())), ([false, false], [true, false]));
+        }
+    }
+}
