@@ -1,8 +1,8 @@
 //! The inputs and effects of a replica.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
-use plenary_core::{Block, BlockId, Header, Height, Moment};
+use plenary_core::{Block, BlockId, Header, Height, Moment, ValidatorKey};
 
 use crate::{
     journal::Entry,
@@ -36,6 +36,8 @@ pub enum Input {
     Wake,
     /// Records wait for a block. Sent when the first one comes in, and again after a commit if some are left.
     RecordsWaiting,
+    /// The validators that cannot be reached from now on. It only shortens timeouts, so it may be wrong.
+    Unreachable(BTreeSet<ValidatorKey>),
     /// The answer to `Build`.
     Built {
         /// The height asked for.

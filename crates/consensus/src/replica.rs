@@ -192,6 +192,7 @@ impl Replica {
             Input::Received(message) => self.receive(message),
             Input::Wake => self.wake(),
             Input::RecordsWaiting => self.on_records(),
+            Input::Unreachable(validators) => self.timers.set_unreachable(validators),
             Input::Built { height, round, block } => self.on_built(height, round, block),
             Input::Executed { block, verdict } => self.on_executed(block, verdict),
             Input::Committed { height, next } => self.on_committed(height, next),
@@ -380,7 +381,9 @@ impl Replica {
             match output {
                 EngineOutput::Journal(entry) => self.journal(entry),
                 EngineOutput::Broadcast(message) => self.broadcast(message),
-                EngineOutput::ScheduleTimeout(timeout) => self.timers.schedule(timeout),
+                EngineOutput::ScheduleTimeout(timeout) => {
+                    self.timers.schedule(timeout, self.tip.next_height(), self.tip.set())
+                }
                 EngineOutput::CancelTimeout(timeout) => self.timers.cancel(Timer::Timeout(timeout)),
                 EngineOutput::CancelAllTimeouts => self.timers.cancel_timeouts(),
                 EngineOutput::BuildBlock(round) => self.on_block_wanted(round),

@@ -317,6 +317,7 @@ impl Node {
         self.checkpoints.cosign(&mut self.signer)?;
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
+        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
         self.inputs.push_back(Input::Committed { height, next });
         if let Some((block, certificate)) = fetched {
             self.inputs.push_back(Input::Certified { block: Arc::new(block), certificate });
@@ -365,6 +366,7 @@ impl Node {
     fn keep_house(&mut self) -> Result<(), NodeError> {
         self.note_waiting();
         self.peers.update();
+        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
         self.checkpoints.keep_house()?;
         if let Some((epoch, record)) = self.checkpoints.closing_record(&self.signer)? {
             // A refusal means that another validator was faster.
@@ -516,6 +518,7 @@ impl Node {
 
     fn on_connected(&mut self, peer: PeerName) -> Result<(), NodeError> {
         self.shared.status.connected(peer, clock::now());
+        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
         self.peers.send_heartbeat();
         // The newcomer may have missed the end of the last height.
         let view = self.shared.store.view()?;

@@ -1,8 +1,12 @@
 //! The other nodes of the network: which ones belong to it, what all of them are sent, and which of them send what is invalid.
 
-use std::{collections::BTreeMap, fmt, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    sync::Arc,
+};
 
-use plenary_core::Moment;
+use plenary_core::{Moment, ValidatorKey};
 use plenary_net::{Handle, Misbehaviour, PeerName, Topic};
 use plenary_procedure::values::Text;
 use tracing::{debug, warn};
@@ -17,6 +21,9 @@ use crate::{
 
 /// How often at most the errors of one node are logged.
 const LOGGED_EVERY_MS: u64 = 10_000;
+
+/// For how long a vote shows a validator to be there, to which there is no connection: others pass its messages on.
+const HEARD_FOR_MS: u64 = 500;
 
 /// The other nodes, as the loop has to do with them.
 pub(crate) struct Peers {
@@ -62,6 +69,19 @@ impl Peers {
         if let Err(error) = self.net.state(statement.encode()) {
             debug!(%error, "a heartbeat was not sent");
         }
+    }
+
+    /// The validators of whom no proposal is to be expected.
+    pub(crate) fn unreachable(&self) -> BTreeSet<ValidatorKey> {
+        let (status, schedule, lately) =
+            (self.shared.status.get(), self.shared.schedule(), clock::now().minus_ms(HEARD_FOR_MS));
+        let is_heard = |peer| status.peers.get(peer).is_some_and(|seen| Some(lately) < seen.voted);
+        let gone = schedule
+            .current
+            .seats
+            .iter()
+            .filter(|seat| !self.shared.is_reachable(seat, &status) && !is_heard(&seat.peer));
+        gone.map(|seat| seat.validator.key).collect()
     }
 
     /// Has a node of the set cut off that sent something invalid.

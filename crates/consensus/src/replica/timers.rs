@@ -1,10 +1,10 @@
 //! The replica's time and its timers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_core::Moment;
+use plenary_core::{Height, Moment, ValidatorKey};
 
-use crate::{config::Timeouts, engine::Timeout, journal::TimeoutKind, round::Round};
+use crate::{config::Timeouts, engine::Timeout, journal::TimeoutKind, round::Round, validators::ValidatorSet};
 
 /// The timers of a replica.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -23,12 +23,13 @@ pub(crate) struct Timers {
     now: Moment,
     timeouts: Timeouts,
     backoff: Backoff,
+    unreachable: BTreeSet<ValidatorKey>,
     due: BTreeMap<Timer, Moment>,
 }
 
 impl Timers {
     pub(crate) fn new(now: Moment, timeouts: Timeouts) -> Self {
-        Self { now, timeouts, backoff: Backoff::default(), due: BTreeMap::new() }
+        Self { now, timeouts, backoff: Backoff::default(), unreachable: BTreeSet::new(), due: BTreeMap::new() }
     }
 
     pub(crate) fn now(&self) -> Moment {
@@ -57,10 +58,28 @@ impl Timers {
         self.due.insert(timer, self.now.plus_ms(ms));
     }
 
+    pub(crate) fn set_unreachable(&mut self, validators: BTreeSet<ValidatorKey>) {
+        self.unreachable = validators;
+    }
+
+    /// Whether nothing is waited for in a round, since its proposer cannot be reached.
+    ///
+    /// That holds for as many rounds as validators may be faulty. Later ones take their whole time, so that a height
+    /// ends however wrong this node is about the others.
+    fn is_skipped(&self, (height, round): (Height, Round), set: &ValidatorSet) -> bool {
+        let is_early = usize::try_from(round.as_u32()).is_ok_and(|round| round < set.faulty());
+        is_early && self.unreachable.len() <= set.faulty() && self.unreachable.contains(&set.proposer(height, round))
+    }
+
     /// Starts a timeout of the engine.
-    pub(crate) fn schedule(&mut self, timeout: Timeout) {
+    pub(crate) fn schedule(&mut self, timeout: Timeout, height: Height, set: &ValidatorSet) {
         let Timeouts { propose, vote, rebroadcast_ms, .. } = self.timeouts;
         let ms = match timeout {
+            Timeout::Step(TimeoutKind::Propose | TimeoutKind::Precommit, round)
+                if self.is_skipped((height, round), set) =>
+            {
+                1
+            }
             // L21
             Timeout::Step(TimeoutKind::Propose, round) => propose.duration_ms(self.backoff.of(round)),
             // L35, L48

@@ -1,0 +1,44 @@
+//! Rounds that pass without a block.
+
+use super::*;
+use crate::testing::key;
+
+fn begun(unreachable: &[u8]) -> Bench {
+    let mut bench = Bench::new(4, 0);
+    bench.tell(Input::Unreachable(unreachable.iter().copied().map(key).collect()));
+    bench.tell(Input::RecordsWaiting);
+    bench
+}
+
+#[test]
+fn the_first_round_passes_at_once_and_the_second_takes_its_time() {
+    let mut bench = begun(&[1]);
+    assert_eq!(votes(&bench.wait(1)), [(Prevote, None)]);
+    bench.hear_votes(&[2, 3], 0, Prevote, None);
+    bench.hear_votes(&[2, 3], 0, Precommit, None);
+    bench.tell(Input::Unreachable([key(2)].into()));
+    bench.wait(1);
+    assert_eq!(bench.replica.round(), Some(round(1)));
+    assert_eq!(votes(&bench.wait(Timeouts::default().propose.first_ms)), []);
+}
+
+#[test]
+fn a_proposer_is_waited_for_who_is_reached_or_is_one_of_too_many() {
+    for unreachable in [&[][..], &[2], &[1, 2]] {
+        assert_eq!(votes(&begun(unreachable).wait(100)), [], "{unreachable:?}");
+    }
+}
+
+#[test]
+fn the_height_after_a_lost_round_waits_longer() {
+    let mut bench = Bench::new(4, 0);
+    let block = bench.block(1);
+    let certificate = certificate_for(bench.replica.tip.set(), 1, 1, block.id(), 1..4);
+    bench.tell(Input::Certified { block: Arc::clone(&block), certificate });
+    bench.execute(&block, Verdict::Accepted);
+    let next = Arc::clone(bench.replica.tip.set());
+    bench.tell(Input::Committed { height: height(1), next });
+    let effects = bench.tell(Input::RecordsWaiting);
+    let wait = Timeouts::default().propose.duration_ms(round(1));
+    assert!(has(&effects, |effect| *effect == Effect::WakeAt(bench.now.plus_ms(wait))), "{effects:?}");
+}
