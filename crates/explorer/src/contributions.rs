@@ -3,7 +3,10 @@
 use askama::Template;
 use plenary_rpc::answer::{Contribution, Page};
 
-use crate::page::{Layout, Link, Names, PageError, PageRequest, filters, link};
+use crate::{
+    limits,
+    page::{Layout, Link, Names, PageError, PageRequest, filters, link, request::All},
+};
 
 pub(crate) mod contribution;
 
@@ -14,7 +17,9 @@ struct Contributions {
     find: String,
     contributions: Vec<ContributionRow>,
     next: Option<String>,
-    is_truncated: bool,
+    is_continued: bool,
+    /// Whose they are, if not the whole group's.
+    of: Option<Link>,
 }
 
 /// A contribution in a list, with its sources.
@@ -49,25 +54,58 @@ impl ContributionRow {
     }
 }
 
-/// A page of the contributions.
+/// The first contributions of a meeting, a person or an organisation.
+pub(crate) struct Excerpt {
+    pub(crate) rows: Vec<ContributionRow>,
+    /// Where all of them are, if there may be more.
+    pub(crate) all: Option<String>,
+}
+
+impl Excerpt {
+    /// Those of `subject`, out of as many as were `read`.
+    pub(crate) fn of(subject: &str, read: All<Contribution>, names: &Names, request: &PageRequest<'_>) -> Self {
+        let mut own = read.items.into_iter().filter(|it| belongs(it, subject));
+        let rows = ContributionRow::all(own.by_ref().take(limits::CONTRIBUTIONS_SHOWN).collect(), names, request);
+        let has_more = read.is_truncated || own.next().is_some();
+        Self { rows, all: has_more.then(|| request.paths.with("contributions", "subject", subject)) }
+    }
+}
+
+/// Whether a contribution is for this meeting, or from this participant or organisation.
+fn belongs(contribution: &Contribution, subject: &str) -> bool {
+    let mut parts = subject.rsplit('/');
+    match parts.next().zip(parts.next()) {
+        Some((id, "meeting")) => contribution.meeting == id,
+        Some((id, "participant")) => contribution.author.as_deref() == Some(id),
+        Some((id, "organization")) => contribution.sources.iter().any(|source| source == id),
+        _ => false,
+    }
+}
+
+/// A page of the contributions; of those that are looked for, as many as one page finds.
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
-    let names = request.names()?;
-    let find = request.address.parameters.find.as_deref().unwrap_or_default().trim();
+    let (names, asked) = (request.names()?, &request.address.parameters);
+    let (find, subject) = (asked.find.as_deref().unwrap_or_default().trim(), asked.subject.as_deref());
     let mut page = Contributions {
         layout: request.layout("Contributions"),
         find: find.to_owned(),
         contributions: Vec::new(),
-        next: None,
-        is_truncated: false,
+        next: asked.cursor.clone(),
+        is_continued: asked.cursor.is_some(),
+        of: subject.map(|subject| link::to_subject(subject, &request.paths, request.paths.usual.as_deref())),
     };
-    if find.is_empty() {
-        let Page { items, next_cursor, .. } = request.part("contribution_list", request.of_group())?;
-        (page.contributions, page.next) = (ContributionRow::all(items, &names, request), next_cursor);
-    } else {
-        let all = request.all()?;
-        page.is_truncated = all.is_truncated;
-        page.contributions = ContributionRow::all(all.items, &names, request);
-        page.contributions.retain(|submitted| submitted.has(&find.to_lowercase()));
+    let (words, mut read) = (find.to_lowercase(), 0_usize);
+    loop {
+        let mut params = request.of_group();
+        params.extend(page.next.map(|cursor| ("cursor".to_owned(), cursor.into())));
+        let Page { mut items, next_cursor, .. } = request.ask("contribution_list", &params)?;
+        (read, page.next) = (read.saturating_add(items.len().max(1)), next_cursor);
+        items.retain(|it| subject.is_none_or(|subject| belongs(it, subject)));
+        page.contributions
+            .extend(ContributionRow::all(items, &names, request).into_iter().filter(|row| row.has(&words)));
+        let is_full = limits::CONTRIBUTIONS_SHOWN <= page.contributions.len() || limits::ITEMS_MAX <= read;
+        if is_full || page.next.is_none() || (find.is_empty() && subject.is_none()) {
+            return Ok(page.render()?);
+        }
     }
-    Ok(page.render()?)
 }

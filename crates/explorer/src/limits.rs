@@ -29,8 +29,11 @@ pub(crate) const FOUND_MAX: usize = 50;
 /// Dates ahead on the first page.
 pub(crate) const DATES: usize = 8;
 
-/// How many lists of 500 records one request counts, about half a second of reading.
-pub(crate) const TALLY_PAGES: usize = 40;
+/// How many records one request counts, some hundredths of a second of reading.
+pub(crate) const TALLIED_MAX: u64 = 4_000;
+
+/// The contributions that the page of a meeting, a person or an organisation shows; a link leads to all.
+pub(crate) const CONTRIBUTIONS_SHOWN: usize = 200;
 
 /// The records that are kept as evidence of a rule that was waived or broken.
 pub(crate) const EVIDENCE: usize = 100;

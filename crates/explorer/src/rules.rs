@@ -81,7 +81,7 @@ pub(crate) fn judged(request: &PageRequest<'_>) -> Result<(Vec<Judged>, String),
         None => format!("Counted over every record of {whose}. What a rule refuses never enters the ledger."),
         Some(since) => {
             let since = format::moment(&since.to_string());
-            format!("Counted since {since}; earlier records are too many for one page.")
+            format!("Counted since {since}; earlier records are too many for one look, and the next one counts more.")
         }
     };
     Ok((judged, counted))

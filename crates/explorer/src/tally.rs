@@ -1,16 +1,18 @@
 //! The outcomes of the rules, counted over the records of the ledger.
 //!
-//! Records never change, so each is counted once; a later request counts the
-//! new ones.
+//! Records never change, so each is counted once. A request counts the new ones, and then earlier ones for which there
+//! was no time before.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::Range};
 
+use plenary_core::{RecordEntry, record::line_of};
 use plenary_rpc::{
-    answer::{FindingWord, Page, RecordLine},
+    answer::FindingWord,
     fault::Fault,
     json::Time,
-    reader::{Params, Reader},
+    view::{View, ViewError},
 };
+use serde::Deserialize;
 
 use crate::limits;
 
@@ -31,41 +33,59 @@ pub(crate) struct Outcomes {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
     rules: BTreeMap<(Option<String>, String), Outcomes>,
-    /// The first entry of the log that is not counted yet.
-    next: u64,
+    /// The records that are counted, by their places among all.
+    counted: Range<u64>,
     /// The time of the first record that is counted, where earlier ones are left out.
     pub(crate) since: Option<Time>,
 }
 
+/// As much of a record's line, and of its outcome, as is counted.
+#[derive(Deserialize)]
+struct Line {
+    group: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Outcome {
+    findings: Vec<Finding>,
+    time: Time,
+}
+
+#[derive(Deserialize)]
+struct Finding {
+    rule: String,
+    result: FindingWord,
+}
+
 impl Tally {
-    /// Counts what the ledger took since the last time, up to `size` entries, as far as one request may.
-    pub(crate) fn catch_up(&mut self, reader: &Reader<'_>, size: u64) -> Result<(), Fault> {
-        if size <= self.next {
-            return Ok(());
+    /// Counts what is not counted yet, as far as one request may.
+    pub(crate) fn catch_up(&mut self, view: &dyn View) -> Result<(), Fault> {
+        let all = view.head().map(|head| head.height.records_in(head.log.size))?;
+        // What a failure leaves half counted is dropped.
+        let mut tally = std::mem::take(self);
+        if limits::TALLIED_MAX < all.saturating_sub(tally.counted.end) {
+            tally = Self { counted: all..all, ..Self::default() };
         }
-        let mut query = Params::from_iter([("limit".to_owned(), plenary_rpc::limits::PAGE_MAX.into())]);
-        let mut lines: Vec<RecordLine> = Vec::new();
-        for _ in 0..limits::TALLY_PAGES {
-            let page: Page<RecordLine> = reader.ask("ledger_listLatestRecords", &query)?;
-            let is_known = page.items.iter().any(|line| line.index.0 < self.next);
-            lines.extend(page.items.into_iter().filter(|line| self.next <= line.index.0));
-            let Some(cursor) = page.next_cursor.filter(|_| !is_known) else {
-                self.count(lines, size);
-                return Ok(());
-            };
-            query.insert("cursor".to_owned(), cursor.into());
-        }
-        // Too many at once: earlier records are left out, and the page says since when it counts.
-        *self = Self { since: lines.last().map(|line| line.time), ..Self::default() };
-        self.count(lines, size);
+        let Range { start, end } = tally.counted;
+        let from = start.saturating_sub(limits::TALLIED_MAX.saturating_sub(all.saturating_sub(end)));
+        tally.count(view, end..all)?;
+        let since = tally.count(view, from..start)?.or(tally.since).filter(|_| 0 < from);
+        *self = Self { counted: from..all.max(end), since, ..tally };
         Ok(())
     }
 
-    /// Counts records, of which the newest come first, in a log of `size` entries or more.
-    fn count(&mut self, lines: Vec<RecordLine>, size: u64) {
-        self.next = lines.first().map_or(size, |newest| size.max(newest.index.0.saturating_add(1)));
-        for line in lines.into_iter().rev() {
-            for finding in line.findings {
+    /// Counts the records at these places; the time of the first.
+    fn count(&mut self, view: &dyn View, places: Range<u64>) -> Result<Option<Time>, ViewError> {
+        let read = |entry: Vec<u8>| -> Option<(Line, Outcome)> {
+            serde_json::from_slice(line_of(&entry))
+                .ok()
+                .zip(serde_json::from_slice(RecordEntry::split(&entry)?.outcome).ok())
+        };
+        let mut first = None;
+        for index in view.records(places.start, places.count())? {
+            let (line, outcome) = view.entry(index)?.and_then(read).ok_or(ViewError::Unreadable)?;
+            first = first.or(Some(outcome.time));
+            for finding in outcome.findings {
                 let outcomes = self.rules.entry((line.group.clone(), finding.rule)).or_default();
                 let count = match finding.result {
                     FindingWord::Met => &mut outcomes.met,
@@ -75,13 +95,14 @@ impl Tally {
                 };
                 *count = count.saturating_add(1);
                 if finding.result != FindingWord::Met {
-                    outcomes.evidence.push(line.index.0);
+                    outcomes.evidence.insert(outcomes.evidence.partition_point(|other| *other < index), index);
                     if limits::EVIDENCE < outcomes.evidence.len() {
                         outcomes.evidence.remove(0);
                     }
                 }
             }
         }
+        Ok(first)
     }
 
     /// How a rule came out in a group, or in all of them, and in records that belong to none.

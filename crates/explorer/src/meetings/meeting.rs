@@ -8,9 +8,13 @@ use plenary_rpc::answer::{
 };
 
 use crate::{
-    contributions::ContributionRow,
+    contributions::Excerpt,
+    limits,
     meetings::schedule::Schedule,
-    page::{Finding, Layout, Link, Names, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
+    page::{
+        Finding, Layout, Link, Names, PageError, PageRequest, RecordRow, filters, format, offer,
+        request::{All, params},
+    },
 };
 
 #[derive(Template)]
@@ -20,14 +24,13 @@ struct MeetingPage {
     meeting: Meeting,
     schedule: Option<Schedule>,
     findings: Vec<Finding>,
-    contributions: Vec<ContributionRow>,
+    contributions: Excerpt,
     present: Vec<Present>,
     documents: Vec<Document>,
     decisions: Vec<Decision>,
     actions: Vec<Action>,
     timeline: Vec<RecordRow>,
     next: Option<String>,
-    is_truncated: bool,
 }
 
 /// The registered participants of one organisation.
@@ -41,24 +44,25 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let meeting: Meeting = request.noun(id)?;
     let names = request.names()?;
     let subject = format!("{}/meeting/{id}", meeting.group);
-    let timeline: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
+    let timeline: Page<RecordLine> =
+        request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;
     let notice = request.record(meeting.notice)?;
     let deadlines: Vec<DueDate> = request.ask("meeting_listDeadlines", &request.of_id(id))?;
-    let contributions = request.walk("meeting_listDocuments", request.of_id(id))?;
+    let (items, is_truncated) =
+        request.reader.walk("meeting_listDocuments", request.of_id(id), limits::CONTRIBUTIONS_SHOWN)?;
     let findings = |notice: &Record| notice.line.findings.iter().cloned().map(Finding::from).collect();
     let is_of_it = |other: &Option<String>| other.as_deref() == Some(id);
     let page = MeetingPage {
         layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
         findings: notice.as_ref().map(findings).unwrap_or_default(),
-        contributions: ContributionRow::all(contributions.items, &names, request),
+        contributions: Excerpt::of(&subject, All { items, is_truncated }, &names, request),
         present: present(request, id, &names)?,
         documents: request.all::<Document>()?.items.into_iter().filter(|document| document.meeting == id).collect(),
         decisions: request.all::<Decision>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
         actions: request.all::<Action>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
-        is_truncated: contributions.is_truncated,
         meeting,
     };
     Ok(page.render()?)

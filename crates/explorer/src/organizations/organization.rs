@@ -2,12 +2,12 @@
 
 use askama::Template;
 use plenary_rpc::{
-    answer::{Contribution, Organization, Page, Participant, RecordLine, Validators},
+    answer::{Organization, Page, Participant, RecordLine, Validators},
     reader::Params,
 };
 
 use crate::{
-    contributions::ContributionRow,
+    contributions::Excerpt,
     page::{Layout, Link, PageError, PageRequest, RecordRow, filters, request::params},
 };
 
@@ -19,7 +19,7 @@ struct OrganizationPage {
     related: Vec<Link>,
     people: Vec<Link>,
     validators: Vec<String>,
-    contributions: Vec<ContributionRow>,
+    contributions: Excerpt,
     timeline: Vec<RecordRow>,
     next: Option<String>,
 }
@@ -29,22 +29,21 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let organization: Organization = request.ask("organization_get", &params([("id", id.into())]))?;
     let names = request.names()?;
     let subject = format!("organization/{id}");
-    let timeline: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
+    let timeline: Page<RecordLine> =
+        request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;
     let validators: Validators = request.ask("validator_list", &Params::new())?;
     let is_of_it = |participant: &Participant| participant.organization.as_deref() == Some(id);
     let person = |participant: Participant| Link {
         label: request.paths.person(&participant.id),
         path: request.paths.to("participants", &participant.id),
     };
-    let is_from_it = |contribution: &Contribution| contribution.sources.iter().any(|source| source == id);
-    let contributions = request.all::<Contribution>()?.items.into_iter().filter(is_from_it).collect();
     let own = validators.validators.into_iter().filter(|validator| validator.organization == id);
     let page = OrganizationPage {
         layout: request.layout(names.of(id)),
         related: names.links(&organization.related, &request.paths),
         people: request.all::<Participant>()?.items.into_iter().filter(is_of_it).map(person).collect(),
         validators: own.map(|validator| validator.name).collect(),
-        contributions: ContributionRow::all(contributions, &names, request),
+        contributions: Excerpt::of(&subject, request.all()?, &names, request),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         organization,

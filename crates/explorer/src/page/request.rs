@@ -294,7 +294,7 @@ impl<'a> PageRequest<'a> {
     /// How the rules came out, up to now.
     pub(crate) fn tally(&self) -> Result<Tally, PageError> {
         let mut tally = self.tally.lock().unwrap_or_else(PoisonError::into_inner);
-        tally.catch_up(&self.reader, self.node.head.log.size.0)?;
+        tally.catch_up(self.reader.view())?;
         Ok(tally.clone())
     }
 

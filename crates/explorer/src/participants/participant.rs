@@ -1,10 +1,10 @@
 //! One participant: a pseudonym with its keys and its acts.
 
 use askama::Template;
-use plenary_rpc::answer::{Contribution, Page, Participant, RecordLine, Role};
+use plenary_rpc::answer::{Page, Participant, RecordLine, Role};
 
 use crate::{
-    contributions::ContributionRow,
+    contributions::Excerpt,
     page::{Layout, Link, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
 };
 
@@ -15,7 +15,7 @@ struct ParticipantPage {
     participant: Participant,
     organization: Option<Link>,
     roles: Vec<String>,
-    contributions: Vec<ContributionRow>,
+    contributions: Excerpt,
     timeline: Vec<RecordRow>,
     next: Option<String>,
 }
@@ -25,16 +25,15 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let participant: Participant = request.noun(id)?;
     let names = request.names()?;
     let subject = format!("{}/participant/{id}", participant.group);
-    let timeline: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
-    let is_own = |contribution: &Contribution| contribution.author.as_deref() == Some(id);
-    let contributions = request.all::<Contribution>()?.items.into_iter().filter(is_own).collect();
+    let timeline: Page<RecordLine> =
+        request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;
     let page = ParticipantPage {
         layout: request
             .layout(&format!("Participant {}", request.paths.person(id)))
             .offering(offer::of_participant(request, id)),
         organization: participant.organization.as_ref().map(|id| names.link(id, &request.paths)),
         roles: roles(request, id)?,
-        contributions: ContributionRow::all(contributions, &names, request),
+        contributions: Excerpt::of(&subject, request.all()?, &names, request),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         participant,

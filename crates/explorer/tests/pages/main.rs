@@ -6,6 +6,7 @@
 
 mod agreement;
 mod hostile;
+mod large;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,5 +1,7 @@
 //! Finding subjects: which group is meant, and what stands under a name.
 
+use std::collections::VecDeque;
+
 use plenary_core::{Name, Subject};
 use plenary_procedure::{
     state::{self, Noun, SubjectState},
@@ -118,9 +120,14 @@ pub(crate) fn page<T>(
     let cursor = Cursor::of(view, arguments, &scope)?;
     let mut after = Subject::parse(&cursor.at);
     let limit = arguments.limit();
-    let mut items = Vec::new();
+    let (mut items, mut ahead, mut stride) = (Vec::new(), VecDeque::new(), 1);
     for _ in 0..limits::SCAN_MAX {
-        let Some(next) = view.subjects(prefix, after.as_ref(), 1)?.into_iter().next() else {
+        if ahead.is_empty() {
+            // More and more at once, for as long as nothing is left out.
+            ahead = view.subjects(prefix, after.as_ref(), stride)?.into();
+            stride = stride.saturating_mul(2).min(STRIDE_MAX);
+        }
+        let Some(next) = ahead.pop_front() else {
             return Ok(cursor.page(items, None, &scope));
         };
         if items.len() == limit {
@@ -131,7 +138,10 @@ pub(crate) fn page<T>(
         let own = name.as_str().strip_prefix(prefix).unwrap_or_default();
         after = match own.split_once('/') {
             // What stands deeper is left out in one step.
-            Some((child, _)) => last_under(&format!("{prefix}{child}")),
+            Some((child, _)) => {
+                (ahead, stride) = (VecDeque::new(), 1);
+                last_under(&format!("{prefix}{child}"))
+            }
             None => {
                 let listed = match leaf {
                     None => Some(next),
@@ -163,6 +173,9 @@ fn last_under(name: &str) -> Option<Subject> {
     let length = Subject::BYTES_MAX.checked_sub(name.len())?.checked_sub(1)?;
     Subject::parse(&format!("{name}/{}", "z".repeat(length)))
 }
+
+/// The most subjects that are read at once.
+const STRIDE_MAX: usize = 32;
 
 /// The group of a list.
 pub(crate) const GROUP: Param = optional("group", Kind::Name, "The group; the ledger's only one if absent.");
