@@ -8,6 +8,9 @@ use std::{
 
 use serde_json::Value;
 
+/// One network at a time: each looks for free ports.
+static ALONE: std::sync::Mutex<()> = std::sync::Mutex::new(());
+
 fn bench(words: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_plenary"));
     command.args(["testnet", "bench"]).args(words).stdin(Stdio::null());
@@ -16,6 +19,7 @@ fn bench(words: &[&str]) -> Command {
 
 #[test]
 fn the_benchmark_measures_and_cleans_up() {
+    let _alone = ALONE.lock();
     let folder = tempfile::tempdir().unwrap();
     let words = ["--seconds", "1", "--rate", "20", "--signers", "3", "--in-flight", "200", "--json"];
     let output = bench(&words).env("TMPDIR", folder.path()).output().unwrap();
@@ -33,6 +37,7 @@ fn the_benchmark_measures_and_cleans_up() {
         "/saturation/records_per_second",
         "/saturation/blocks",
         "/saturation/cpu_us_per_record",
+        "/saturation/stage_us_per_record/execute",
         "/latency/0/p50_ms",
         "/latency/1/p99_ms",
     ] {
@@ -50,4 +55,25 @@ fn a_folder_that_exists_is_left_alone() {
     let output = bench(&["--home", folder.path().to_str().unwrap()]).output().unwrap();
     assert_eq!(output.status.code(), Some(7), "{}", String::from_utf8_lossy(&output.stderr));
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0);
+}
+
+#[test]
+fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
+    let _alone = ALONE.lock();
+    let folder = tempfile::tempdir().unwrap();
+    let home = folder.path().join("kept");
+    let run = |words: &str| {
+        let words = format!("--seconds 1 --rate 20 --signers 3 --in-flight 200 --json {words}");
+        let output = bench(&Vec::from_iter(words.split(' '))).arg("--home").arg(&home).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        serde_json::from_slice::<Value>(&output.stdout).unwrap()
+    };
+    let size = run("--validators 5")["saturation"]["ledger_records"].as_u64();
+    let figures = run("--kept --also overload,dead,pages,catch-up");
+    assert!(figures["setting"]["validators"] == 5 && size < figures["saturation"]["ledger_records"].as_u64());
+    for pointer in ["/overload/sent_per_second", "/dead/gap_ms", "/catch_up_per_second", "/pages/start_ms"] {
+        assert!(Some(0) < figures.pointer(pointer).and_then(Value::as_u64), "{pointer}: {figures}");
+    }
+    let pages = figures["pages"]["first"].as_array().unwrap();
+    assert!(pages.iter().all(|page| page[1].as_u64().unwrap() <= 150_000), "{pages:?}");
 }

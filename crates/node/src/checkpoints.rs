@@ -21,7 +21,13 @@ use self::{
     cosigning::{CosignatureCollector, CosigningError, CosigningMessage},
     witnesses::{WitnessReply, Witnesses},
 };
-use crate::{clock, error::NodeError, peers::publish, shared::Shared, signer::Signer};
+use crate::{
+    clock,
+    error::NodeError,
+    peers::publish,
+    shared::{Shared, stages::Stage},
+    signer::Signer,
+};
 
 /// The checkpoints of a node at work.
 pub(crate) struct Checkpoints {
@@ -95,6 +101,7 @@ impl Checkpoints {
 
     /// Cosigns the log's head, which has been committed, and says so.
     pub(crate) fn cosign(&mut self, signer: &mut Signer) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Cosign);
         let here = self.shared.store.head();
         // Nodes that were faster have said so already.
         for (peer, _) in self.cosigned.iter().filter(|(_, theirs)| **theirs == here.log) {
@@ -191,6 +198,7 @@ impl Checkpoints {
 
     /// Takes what another node says of the heads that it has cosigned, or of a whole checkpoint.
     pub(crate) fn receive(&mut self, author: PeerName, bytes: &[u8]) -> Result<Result<(), CosigningError>, NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Cosign);
         let head = match self.cosignatures.receive(bytes) {
             Ok(CosigningMessage::Cosigned(head)) => head,
             Ok(CosigningMessage::Whole(checkpoint)) => return self.receive_checkpoint(*checkpoint),

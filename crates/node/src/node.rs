@@ -57,6 +57,7 @@ use crate::{
     peers::{Peers, publish},
     shared::{
         Shared, Submit,
+        stages::Stage,
         statement::Statement,
         status::{ClockReading, Trouble},
         submissions::Settled,
@@ -158,6 +159,7 @@ impl Node {
         loop {
             self.shared.watchdog.beat();
             let event = self.next(&mut sources).await;
+            let _stage = self.shared.stages.enter(Stage::Agree);
             match event {
                 Event::Net(event) => self.on_net(*event)?,
                 Event::Submit(submit) => {
@@ -292,6 +294,7 @@ impl Node {
     }
 
     fn commit(&mut self, block: &Block, certificate: &CommitCertificate) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Store);
         let delta = self.executor.finish(block, &mut self.mempool)?;
         let bytes = certificate.encode().map_err(|_| NodeError::Unsound("a certificate cannot be encoded"))?;
         let begun = Instant::now();
@@ -425,6 +428,7 @@ impl Node {
     }
 
     fn on_submit(&mut self, submits: Vec<Submit>) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Admit);
         let (records, answers): (Vec<_>, Vec<_>) = submits.into_iter().map(|one| (one.record, one.answer)).unzip();
         for (answer, result) in answers.into_iter().zip(self.admit(records)?) {
             // The member may have gone.
@@ -583,6 +587,7 @@ impl Node {
     }
 
     fn on_records(&mut self, author: PeerName, bytes: &[u8]) -> Result<Result<(), InvalidMessage>, NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Receive);
         let records = match RecordGossip::decode(bytes) {
             Ok(records) => records,
             Err(error) => return Ok(Err(error.into())),

@@ -5,6 +5,7 @@ pub(crate) mod evidence;
 pub(crate) mod health;
 mod office_keys;
 pub(crate) mod programs;
+pub(crate) mod stages;
 pub(crate) mod statement;
 pub(crate) mod status;
 pub(crate) mod submissions;
@@ -26,7 +27,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use crate::{
     clock,
     config::Config,
-    shared::{counters::Counters, status::StatusCell, submissions::Submissions, watchdog::Watchdog},
+    shared::{counters::Counters, stages::Stages, status::StatusCell, submissions::Submissions, watchdog::Watchdog},
     validators::{Schedule, ValidatorSeat, changes::ValidatorChanges},
 };
 
@@ -57,6 +58,8 @@ pub(crate) struct Shared {
     pub(crate) status: StatusCell,
     /// What it has counted.
     pub(crate) counters: Counters,
+    /// Where its processor time goes.
+    pub(crate) stages: Stages,
     /// The proofs that validators have changed.
     pub(crate) validator_changes: ValidatorChanges,
     /// The size of the log, for tasks that wait for it to grow.
@@ -91,6 +94,7 @@ impl Shared {
             watchdog: Watchdog::default(),
             status: StatusCell::default(),
             counters: Counters::new(validators),
+            stages: Stages::default(),
             validator_changes: ValidatorChanges::default(),
             growth: watch::Sender::new(store.head().log.size),
             submissions: Submissions::default(),

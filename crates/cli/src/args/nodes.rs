@@ -188,4 +188,29 @@ pub struct BenchArgs {
     /// Records on their way at once while the validators are saturated
     #[arg(long, value_name = "NUMBER", default_value_t = 8_000)]
     pub in_flight: u32,
+    /// How many validators a new network has
+    #[arg(long, value_name = "NUMBER", default_value_t = 4, value_parser = clap::value_parser!(u8).range(4..=21))]
+    pub validators: u8,
+    /// Go on with the network that an earlier run has kept in --home
+    #[arg(long, conflicts_with = "validators")]
+    pub kept: bool,
+    /// Keep the validators saturated until the ledger has so many records
+    #[arg(long, value_name = "NUMBER")]
+    pub records: Option<u64>,
+    /// Further measurements, with commas between them
+    #[arg(long, value_name = "TRIAL", value_delimiter = ',')]
+    pub also: Vec<BenchTrial>,
+}
+
+/// What `testnet bench` measures when it is asked to.
+#[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
+pub enum BenchTrial {
+    /// Twice as many records are offered as the validators take
+    Overload,
+    /// One validator is killed
+    Dead,
+    /// A node is started again, and shows its pages
+    Pages,
+    /// A node gets the whole ledger from the others
+    CatchUp,
 }

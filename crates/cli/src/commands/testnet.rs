@@ -21,7 +21,7 @@ use crate::{
     client::{machine::Machine, settings, started},
     commands::{
         nodes::demand,
-        testnet::network::{Founding, Process, Testnet, VALIDATORS},
+        testnet::network::{Founding, Process, Testnet},
     },
     exit::Exit,
     problem::Problem,
@@ -180,14 +180,12 @@ fn up(home: &Path, founding: (u8, &DemandArgs), machine: &Machine, screen: &mut 
 }
 
 fn found(home: &Path, (validators, demand): (u8, &DemandArgs), machine: &Machine) -> Result<Testnet, Problem> {
-    let others = (VALIDATORS.len()..).map(|before| format!("member-{}", before.saturating_add(1)));
-    let names = VALIDATORS.iter().map(ToString::to_string).chain(others).take(validators.into());
     let founding = Founding {
         origin: "plenary.example/testnet",
         notice: "A network for trials on one machine.",
         clock: Clock::Wall,
         time: machine.now(),
-        validators: &names.collect::<Vec<_>>(),
+        validators: &network::validators(validators),
         demand: demand::read(demand)?.unwrap_or_default(),
     };
     Testnet::found(home, &founding)

@@ -38,6 +38,7 @@ use crate::{
         quota::QuotaUsage,
         scrub::Scrubber,
     },
+    shared::stages::Stage,
 };
 
 /// How often the log is looked at.
@@ -165,6 +166,7 @@ impl DocumentMaintenance {
 
     /// Looks at what is new, at what was missing, and at the next part of all documents.
     fn look(&mut self) -> Result<Vec<PendingAttestation>, String> {
+        let _stage = self.documents.shared.stages.enter(Stage::Documents);
         let documents = Arc::clone(&self.documents);
         let unreadable = |error: StoreError| error.to_string();
         for _ in 0..PARTS_MAX {

@@ -27,7 +27,7 @@ use tracing::{error, info};
 use crate::{
     dossiers::{MadeDossier, make},
     home::{Home, HomeError},
-    shared::Shared,
+    shared::{Shared, stages::Stage},
 };
 
 /// How often approvals are looked for.
@@ -165,6 +165,7 @@ impl ApprovalArchiver {
 
     /// Looks for approvals since the last look; what fails is logged, and never in anybody's way.
     fn look(&mut self) {
+        let _stage = self.shared.stages.enter(Stage::Documents);
         let (due, last) = match self.approvals() {
             Ok(found) => found,
             Err(error) => {

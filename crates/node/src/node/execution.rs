@@ -17,7 +17,7 @@ use crate::{
     clock,
     error::NodeError,
     node::{inclusion, mempool::Mempool},
-    shared::{Shared, submissions::Settled},
+    shared::{Shared, stages::Stage, submissions::Settled},
 };
 
 /// Blocks of one height whose outcome is kept: one for each of the rounds that may still matter.
@@ -54,6 +54,7 @@ impl BlockExecutor {
         (height, round, time): (Height, Round, Moment),
         mempool: &mut Mempool,
     ) -> Result<Option<Arc<Block>>, NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Execute);
         let block = loop {
             let proposal = match self.propose((height, round, time), mempool) {
                 Err(NodeError::Edition(missing)) => {
@@ -107,6 +108,7 @@ impl BlockExecutor {
 
     /// Executes a block that was proposed, and judges whether it may be voted for.
     pub(crate) fn judge(&mut self, block: &Block, mempool: &mut Mempool) -> Result<Verdict, NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Execute);
         let Some(delta) = self.execute(block, mempool)? else { return Ok(Verdict::Refused) };
         // Validators that do not know editions of the rules would refuse it, and be left behind.
         let activates = Activations::subject().is_some_and(|subject| delta.states.contains_key(&subject));
@@ -150,6 +152,7 @@ impl BlockExecutor {
             if known(mempool, id, bytes).is_some() {
                 continue;
             }
+            let _stage = self.shared.stages.enter(Stage::Receive);
             match RecordFile::parse(bytes).and_then(RecordFile::verify) {
                 Ok(record) => {
                     let has_room =

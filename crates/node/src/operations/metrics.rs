@@ -38,6 +38,7 @@ pub(crate) fn text(node: &NodeView) -> Result<String, fmt::Error> {
     ];
     registry.register("build", "The software of this node", Info::new(version));
     shared.counters.register(&mut registry);
+    shared.stages.register(&mut registry);
     show_ledger(shared, &status, &mut registry);
     show_validators(shared, &status, &mut registry);
     show_disk(shared, &mut registry);

@@ -1,14 +1,13 @@
-//! `plenary testnet bench`: how fast a throw-away network of four validators is on this machine.
+//! `plenary testnet bench`: how fast a throw-away network is on this machine.
 //!
 //! The validators are processes, started as an operator starts them, with every
-//! check and every sync. Participants' records come to all four through
+//! check and every sync. Participants' records come to all of them through
 //! JSON-RPC: first few of them, then as many as the validators take, then seven
 //! tenths of that. The figures are shown; nothing decides whether they are good.
 
 use std::{
     fs,
     path::{Path, PathBuf},
-    time::Duration,
 };
 
 use plenary_core::Genesis;
@@ -16,19 +15,20 @@ use plenary_core::Genesis;
 pub mod figures;
 pub mod host;
 pub mod latency;
+pub mod load;
 pub mod log;
 pub mod nodes;
 pub mod proofs;
 pub mod saturation;
 pub mod setup;
+pub mod trials;
 pub mod workload;
 
 use self::{
-    figures::{Figures, Latency, Limit, Program, RecordSize, Setting},
+    figures::{Figures, Limit, Program, RecordSize, Setting},
     host::Host,
-    latency::LatencyRun,
+    load::Load,
     nodes::Nodes,
-    saturation::SaturationRun,
     workload::Workload,
 };
 use crate::{
@@ -45,15 +45,28 @@ use crate::{
 
 /// Runs the measurements and tells their figures.
 ///
-/// `kept` is the network's folder, which must not exist; without it, the folder
-/// is a temporary one.
+/// `kept` is the network's folder, which must not exist unless it is gone on with; without it, the folder is a
+/// temporary one.
 pub fn run(args: &BenchArgs, kept: Option<&Path>, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let home = make_home(kept)?;
+    let earlier = match (args.kept, kept) {
+        (false, _) => None,
+        (true, Some(home)) => Some(setup::reopen(home)?),
+        (true, None) => {
+            return Err(Problem::not_found("--kept names no network", "add --home with the folder of an earlier run"));
+        }
+    };
+    let home = earlier.as_ref().map_or_else(|| make_home(kept), |network| Ok(network.home().to_owned()))?;
     let host = Host::of(&home)?;
     screen.say("measuring how many signatures a core verifies");
-    let limit = Limit::new(host::verified_per_second()?, &host);
-    screen.say(&format!("founding a network in {}", home.display()));
-    let network = setup::found(&home, machine.now())?;
+    let verified = host::verified_per_second()?;
+    let network = match earlier {
+        Some(network) => network,
+        None => {
+            screen.say(&format!("founding a network in {}", home.display()));
+            setup::found(&home, args.validators, machine.now())?
+        }
+    };
+    let limit = Limit::new(verified, &host, network.names().len());
     let bench = Bench { args, network: &network, machine, limit, host };
     let runtime = testnet::runtime()?;
     let measured = runtime.block_on(async {
@@ -97,31 +110,35 @@ impl Bench<'_> {
     async fn measure(self, screen: &mut Screen<'_>) -> Result<Figures, Problem> {
         let (args, network) = (self.args, self.network);
         testnet::start_all(network, screen).await?;
-        let nodes = Nodes::of(network)?;
+        let nodes = Nodes::of(network, network.names())?;
         let ledger = Genesis::ledger(&network.genesis()?);
-        let mut workload = Workload::new(ledger, args.signers, self.machine.now())?;
+        let workload = Workload::new(ledger, args.signers, (self.machine.now(), nodes.committed().await?.0))?;
         screen.say(&format!("enrolling {} participants", args.signers));
         setup::set(network, &nodes, &workload, self.machine.now()).await?;
-
-        let calm = self.latency(u64::from(args.rate), &nodes, &mut workload, screen).await?;
-
-        let seconds = u64::from(args.seconds);
-        let most = self.limit.records_per_second.saturating_mul(seconds.saturating_add(saturation::WARM_UP.as_secs()));
         // No network comes near the limit: verifying is not all that it does.
-        let records = workload.make(most.saturating_mul(3) / 5)?;
-        screen.say(&format!("sending records as fast as they are taken, for {seconds} s"));
-        let record = RecordSize::of(records.first(), args.signers);
-        let saturation = SaturationRun {
-            records,
-            batch: usize::from(args.batch),
-            in_flight: u64::from(args.in_flight),
-            window: Duration::from_secs(seconds),
-        };
-        let saturation = saturation.run(&nodes).await?;
-        nodes.await_rest().await?;
+        let mut load = Load { args, network, workload, ceiling: self.limit.records_per_second.saturating_mul(3) / 5 };
 
-        let brisk = saturation.records_per_second.saturating_mul(7) / 10;
-        let brisk = self.latency(brisk.max(1), &nodes, &mut workload, screen).await?;
+        let seconds = args.seconds;
+        screen.say(&format!("sending {} records per second for {seconds} s", args.rate));
+        let calm = load.steady(args.rate.into(), seconds).await?;
+
+        let run = load.prepare(None)?;
+        let record = RecordSize::of(run.records.first(), args.signers);
+        screen.say(&format!("sending records as fast as they are taken, for {seconds} s"));
+        let saturation = load.saturate(run).await?;
+
+        let rate = (saturation.records_per_second.saturating_mul(7) / 10).max(1);
+        screen.say(&format!("sending {rate} records per second for {seconds} s"));
+        let brisk = load.steady(rate, seconds).await?;
+
+        let mut growth = Vec::new();
+        while let Some(size) =
+            Some(growth.last().unwrap_or(&saturation).ledger_records).filter(|size| Some(*size) < args.records)
+        {
+            screen.say(&format!("the ledger has {size} records; sending more"));
+            let run = load.prepare(None)?;
+            growth.push(load.saturate(run).await?);
+        }
         Ok(Figures {
             host: self.host,
             program: Program::this(),
@@ -129,21 +146,10 @@ impl Bench<'_> {
             record,
             ratio: figures::ratio(saturation.records_per_second, self.limit.records_per_second),
             limit: self.limit,
+            trials: trials::run(&mut load, growth.last().unwrap_or(&saturation).records_per_second, screen).await?,
             saturation,
             latency: vec![calm, brisk],
+            growth,
         })
-    }
-
-    async fn latency(
-        &self,
-        rate: u64,
-        nodes: &Nodes,
-        workload: &mut Workload,
-        screen: &mut Screen<'_>,
-    ) -> Result<Latency, Problem> {
-        let seconds = u64::from(self.args.seconds);
-        let records = workload.make(rate.saturating_mul(seconds))?;
-        screen.say(&format!("sending {rate} records per second for {seconds} s"));
-        LatencyRun { records, rate }.run(nodes).await
     }
 }

@@ -47,6 +47,12 @@ const STOPPED_WITHIN: Duration = Duration::from_secs(30);
 /// How often its process is looked for meanwhile.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
+/// The names of so many validators.
+pub fn validators(count: u8) -> Vec<String> {
+    let others = (VALIDATORS.len()..).map(|before| format!("member-{}", before.saturating_add(1)));
+    VALIDATORS.iter().map(ToString::to_string).chain(others).take(count.into()).collect()
+}
+
 /// What a network is founded on.
 pub struct Founding<'a> {
     /// The origin of its checkpoints.
@@ -210,7 +216,7 @@ impl Testnet {
     pub async fn stop<'a>(&self, names: &'a [String]) -> Result<Vec<(&'a str, bool)>, Problem> {
         let mut stopped = Vec::new();
         for name in names {
-            stopped.push((name.as_str(), self.ask_to_stop(name)?));
+            stopped.push((name.as_str(), self.signal(name, "-TERM")?));
         }
         for name in names {
             self.await_end(name).await?;
@@ -218,12 +224,20 @@ impl Testnet {
         Ok(stopped)
     }
 
-    fn ask_to_stop(&self, name: &str) -> Result<bool, Problem> {
+    /// Ends a node without a warning.
+    pub async fn kill(&self, name: &str) -> Result<(), Problem> {
+        self.signal(name, "-KILL")?;
+        self.await_end(name).await
+    }
+
+    fn signal(&self, name: &str, signal: &str) -> Result<bool, Problem> {
         self.check_name(name)?;
         let Process::Running(pid) = self.process(name) else { return Ok(false) };
         // The shell's own command: the program of that name is not on every machine.
-        let shell =
-            Command::new("sh").args(["-c", "kill -TERM \"$0\"", &pid.to_string()]).stderr(Stdio::null()).status();
+        let shell = Command::new("sh")
+            .args(["-c", "kill \"$0\" \"$1\"", signal, &pid.to_string()])
+            .stderr(Stdio::null())
+            .status();
         shell.map_err(io_of(Path::new("sh")))?;
         Ok(true)
     }

@@ -1,5 +1,7 @@
 //! What was measured, and how it is told.
 
+use std::{collections::BTreeMap, time::Duration};
+
 use plenary_core::RecordFile;
 use serde::Serialize;
 
@@ -25,6 +27,52 @@ pub struct Figures {
     pub ratio: f64,
     /// How long records took.
     pub latency: Vec<Latency>,
+    /// The saturation, one stretch after the other, where the ledger was to grow to a size.
+    pub growth: Vec<Saturation>,
+    /// The further measurements that were asked for.
+    #[serde(flatten)]
+    pub trials: Trials,
+}
+
+/// The further measurements.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Trials {
+    /// With twice as much offered.
+    pub overload: Option<Overload>,
+    /// From the moment at which a validator was killed.
+    pub dead: Option<Saturation>,
+    /// After a start.
+    pub pages: Option<Pages>,
+    /// The records that a node without a ledger got in a second.
+    pub catch_up_per_second: Option<u64>,
+}
+
+/// What became of more records than the validators take.
+#[derive(Clone, Debug, Serialize)]
+pub struct Overload {
+    /// The records that were due in a second.
+    pub due_per_second: u64,
+    /// Those that the nodes let be sent in one.
+    pub sent_per_second: u64,
+    /// What was committed meanwhile.
+    pub taken: Saturation,
+    /// How long after it nothing waited any more, in milliseconds.
+    pub drained_ms: u64,
+    /// How long records took then.
+    pub after: Latency,
+}
+
+/// The pages of a node that has just started.
+#[derive(Clone, Debug, Serialize)]
+pub struct Pages {
+    /// How long it took until it answered, in milliseconds.
+    pub start_ms: u64,
+    /// Each page at its first call: address, bytes and milliseconds.
+    pub first: Vec<(String, usize, u64)>,
+    /// How many pages were called for after these.
+    pub calls: usize,
+    /// Its memory before those and after them.
+    pub memory_mib: (u64, u64),
 }
 
 /// The program that was measured.
@@ -72,7 +120,7 @@ pub struct Limit {
 }
 
 /// What the validators took when there was always more.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Saturation {
     /// Records that were committed in each second.
     pub records_per_second: u64,
@@ -88,6 +136,14 @@ pub struct Saturation {
     pub sender_cpu_us_per_record: f64,
     /// How often a node had no room for a record, which then was sent again.
     pub turned_away: u64,
+    /// The part of a record's processor time that the nodes count for each stage.
+    pub stage_us_per_record: BTreeMap<String, f64>,
+    /// The longest time in which no new block was seen, in milliseconds.
+    pub gap_ms: u64,
+    /// The records of the ledger at the end.
+    pub ledger_records: u64,
+    /// The memory of the node that had the most then.
+    pub memory_mib: u64,
 }
 
 /// How long records took at a rate, from the moment they were due to be sent until they were known to be final.
@@ -134,9 +190,10 @@ impl RecordSize {
 }
 
 impl Limit {
-    /// The limit of four validators that share the machine's cores.
-    pub fn new(verified_per_core_second: u64, host: &Host) -> Self {
-        let records_per_second = verified_per_core_second.saturating_mul(host.cores) / 4;
+    /// The limit of validators that share the machine's cores.
+    pub fn new(verified_per_core_second: u64, host: &Host, validators: usize) -> Self {
+        let all = verified_per_core_second.saturating_mul(host.cores);
+        let records_per_second = u64::try_from(validators).ok().and_then(|count| all.checked_div(count)).unwrap_or(0);
         Self { verified_per_core_second, records_per_second }
     }
 }
@@ -144,7 +201,8 @@ impl Limit {
 impl Figures {
     /// The figures as people read them.
     pub fn text(&self) -> String {
-        let Self { host, program, setting, record, limit, saturation, ratio, latency } = self;
+        let Self { host, program, setting, record, limit, saturation, ratio, latency, growth, trials } = self;
+        let validators = setting.validators;
         let facts = [
             ("machine", format!("{}, {} cores, {} MiB", host.processor, host.cores, host.memory_mib)),
             ("", format!("Linux {}, {}, load {} before", host.kernel, host.file_system, host.load)),
@@ -163,7 +221,7 @@ impl Figures {
             (
                 "limit",
                 format!(
-                    "{} records/s: {} strict verifications/s and core, {} cores, 4 validators",
+                    "{} records/s: {} strict verifications/s and core, {} cores, {validators} validators",
                     limit.records_per_second, limit.verified_per_core_second, host.cores
                 ),
             ),
@@ -183,17 +241,78 @@ impl Figures {
             (
                 "cost",
                 format!(
-                    "{} us of processor time for a record, 4 validators together; senders {} us",
+                    "{} us of processor time for a record, {validators} validators together; senders {} us",
                     saturation.cpu_us_per_record, saturation.sender_cpu_us_per_record
                 ),
             ),
+            ("stages", saturation.stages()),
         ];
         let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
         let rows = latency.iter().map(Latency::row);
         text.push_str("latency\n");
         text.push_str(&text::table(&["SENT/s", "FINAL/s", "p50 ms", "p99 ms", "max ms", "CPU us", "UNFINISHED"], rows));
-        text
+        if !growth.is_empty() {
+            text.push_str("growth\n");
+            text.push_str(&text::table(&["RECORDS", "FINAL/s", "CPU us", "MiB"], growth.iter().map(Saturation::row)));
+        }
+        text + &trials.text(growth.last().unwrap_or(saturation))
     }
+}
+
+impl Saturation {
+    fn stages(&self) -> String {
+        let counted: String = self.stage_us_per_record.iter().map(|(stage, us)| format!("{stage} {us}, ")).collect();
+        format!(
+            "{counted}network and interface {}",
+            self.cpu_us_per_record - self.stage_us_per_record.values().sum::<f64>()
+        )
+    }
+
+    fn row(&self) -> Vec<String> {
+        vec![
+            self.ledger_records.to_string(),
+            self.records_per_second.to_string(),
+            self.cpu_us_per_record.to_string(),
+            self.memory_mib.to_string(),
+        ]
+    }
+}
+
+impl Trials {
+    fn text(&self, usual: &Saturation) -> String {
+        let rate = |rate: u64| format!("{rate} records/s, {} of saturation", ratio(rate, usual.records_per_second));
+        let mut lines = Vec::new();
+        if let Some(Overload { due_per_second: due, sent_per_second: sent, taken, drained_ms, after }) = &self.overload
+        {
+            lines.push(format!("overload    {}, with {due} due and {sent} sent\n", rate(taken.records_per_second)));
+            let memory = format!("from {} to {} MiB", usual.memory_mib, taken.memory_mib);
+            lines.push(format!(
+                "            {memory}; nothing waits after {drained_ms} ms, then p50 {} ms\n",
+                after.p50_ms
+            ));
+        }
+        lines.extend(
+            self.dead
+                .iter()
+                .map(|it| format!("one dead    {}; longest gap {} ms\n", rate(it.records_per_second), it.gap_ms)),
+        );
+        lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
+        if let Some(Pages { start_ms, first, calls, memory_mib: (before, after) }) = &self.pages {
+            lines.push(format!(
+                "pages       started in {start_ms} ms; from {before} to {after} MiB in {calls} further calls\n"
+            ));
+            let rows = first
+                .iter()
+                .map(|(path, bytes, ms)| vec![path.clone(), bytes.div_ceil(1_000).to_string(), ms.to_string()]);
+            lines.push(text::table(&["PAGE", "kB", "FIRST ms"], rows));
+        }
+        lines.concat()
+    }
+}
+
+/// A time in whole milliseconds.
+pub fn ms(time: Duration) -> u64 {
+    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }
 
 impl Latency {

@@ -88,6 +88,13 @@ pub fn process_us(pid: u32) -> Result<u64, Problem> {
         .ok_or(Problem::Defect("the system tells the time of a process in another form"))
 }
 
+/// The memory that a process has now, in MiB.
+pub fn process_mib(pid: u32) -> Result<u64, Problem> {
+    let kib =
+        field(&format!("/proc/{pid}/status"), "VmRSS")?.and_then(|text| text.split(' ').next()?.parse::<u64>().ok());
+    Ok(kib.unwrap_or_default() / 1_024)
+}
+
 /// The ticks of a process in user and in system mode. Its name, in brackets, may hold anything.
 fn ticks(stat: &str) -> Option<u64> {
     let (_, rest) = stat.rsplit_once(')')?;

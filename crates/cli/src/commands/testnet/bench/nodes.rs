@@ -1,6 +1,6 @@
 //! The validators' processes: where they answer, and what they have done and used so far.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
 use plenary_rpc::client::Client;
 use tokio::time::{Instant, sleep, timeout};
@@ -24,24 +24,29 @@ const LOOK_EVERY: Duration = Duration::from_millis(50);
 pub struct Nodes {
     urls: Vec<String>,
     pids: Vec<u32>,
+    /// Where their metrics are.
+    watched: Vec<String>,
     probe: Client,
 }
 
 /// What had been done and used at a moment.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Mark {
     at: Instant,
     records: u64,
     blocks: u64,
     nodes_us: u64,
     own_us: u64,
+    stages: BTreeMap<String, f64>,
+    memory_mib: u64,
 }
 
 impl Nodes {
-    /// The nodes of `network`, which run.
-    pub fn of(network: &Testnet) -> Result<Self, Problem> {
-        let (mut urls, mut pids) = (Vec::new(), Vec::new());
-        for name in network.names() {
+    /// These nodes of `network`, which run. They close a connection that is idle, so each measurement has its own.
+    pub fn of(network: &Testnet, names: &[String]) -> Result<Self, Problem> {
+        let (mut urls, mut pids, mut watched) = (Vec::new(), Vec::new(), Vec::new());
+        for name in names {
+            watched.push(format!("http://{}", network.config(name)?.ops.listen));
             urls.push(network.url(name)?);
             pids.push(match network.process(name) {
                 Process::Running(pid) => pid,
@@ -50,7 +55,7 @@ impl Nodes {
         }
         let first = urls.first().ok_or(Problem::Defect("a network has no nodes"))?;
         let probe = Client::new(first)?;
-        Ok(Self { urls, pids, probe })
+        Ok(Self { urls, pids, watched, probe })
     }
 
     /// Where the nodes answer.
@@ -61,19 +66,41 @@ impl Nodes {
     /// How many records have been committed, and in how many blocks.
     pub async fn committed(&self) -> Result<(u64, u64), Problem> {
         let head = self.probe.head().await?;
-        // Every block ends with a seal, which is an entry of the log like the records.
-        Ok((head.log.size.0.saturating_sub(head.height.0), head.height.0))
+        // Every block ends with a seal, which is an entry of the log like the records and the genesis line.
+        Ok((head.log.size.0.saturating_sub(head.height.0).saturating_sub(2), head.height.0))
     }
 
     /// What has been done and used until now.
     pub async fn mark(&self) -> Result<Mark, Problem> {
+        let stages = self.stages().await?;
         let (records, blocks) = self.committed().await?;
         let mut nodes_us = 0_u64;
         for pid in &self.pids {
             nodes_us = nodes_us.saturating_add(host::process_us(*pid)?);
         }
         let own_us = host::process_us(std::process::id())?;
-        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, own_us })
+        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, own_us, stages, memory_mib: self.memory_mib()? })
+    }
+
+    /// The memory of the node that has the most.
+    pub fn memory_mib(&self) -> Result<u64, Problem> {
+        self.pids.iter().try_fold(0, |most, pid| Ok(host::process_mib(*pid)?.max(most)))
+    }
+
+    /// The seconds of processor time that all nodes together have counted for each stage.
+    async fn stages(&self) -> Result<BTreeMap<String, f64>, Problem> {
+        let mut stages = BTreeMap::new();
+        for url in &self.watched {
+            for line in String::from_utf8_lossy(&Client::new(url)?.get("/metrics").await?.bytes).lines() {
+                let found = line
+                    .strip_prefix("plenary_stage_cpu_seconds_total{stage=\"")
+                    .and_then(|rest| rest.split_once("\"} "));
+                if let Some((stage, seconds)) = found {
+                    *stages.entry(stage.to_owned()).or_insert(0.0) += seconds.parse().unwrap_or(0.0);
+                }
+            }
+        }
+        Ok(stages)
     }
 
     /// Waits until no record waits any more.
@@ -105,7 +132,17 @@ impl Mark {
         let per_second = u128::from(records).saturating_mul(1_000_000);
         let per_second = per_second.checked_div(passed.as_micros()).unwrap_or_default();
         let each = |us: u64| (real(us) / real(records.max(1))).round();
+        let stage = |(name, seconds): (&String, &f64)| {
+            (
+                name.clone(),
+                ((seconds - self.stages.get(name).copied().unwrap_or(0.0)) * 1e6 / real(records.max(1))).round(),
+            )
+        };
         Saturation {
+            stage_us_per_record: later.stages.iter().map(stage).collect(),
+            ledger_records: later.records,
+            memory_mib: later.memory_mib,
+            gap_ms: 0,
             records_per_second: u64::try_from(per_second).unwrap_or_default(),
             seconds: (passed.as_secs_f64() * 100.0).round() / 100.0,
             records,

@@ -18,7 +18,10 @@ use tokio::{
     time::{Instant, sleep},
 };
 
-use super::{figures::Saturation, nodes::Nodes};
+use super::{
+    figures::{Saturation, ms},
+    nodes::Nodes,
+};
 use crate::problem::Problem;
 
 /// How long records flow before the measurement begins.
@@ -46,6 +49,8 @@ pub struct SaturationRun {
     pub in_flight: u64,
     /// How long it is measured.
     pub window: Duration,
+    /// How many are offered in a second, whatever is on its way; what is turned away is then not sent again.
+    pub offered: Option<u64>,
 }
 
 /// What the connections share.
@@ -56,24 +61,41 @@ struct Flow {
 }
 
 impl SaturationRun {
-    /// Sends the records, and counts what is committed while they flow.
-    pub async fn run(self, nodes: &Nodes) -> Result<Saturation, Problem> {
+    /// Sends the records, and counts what is committed while they flow; gives back those that were not sent.
+    ///
+    /// `event` happens as the measurement begins.
+    pub async fn run(
+        self,
+        nodes: &Nodes,
+        event: impl AsyncFn() -> Result<(), Problem>,
+    ) -> Result<(Saturation, Vec<String>), Problem> {
         let window = self.window;
         let flow = Arc::new(Flow { saturation: self, next: AtomicUsize::new(0), turned_away: AtomicU64::new(0) });
-        let (told, committed) = watch::channel(0);
+        let (told, room) = watch::channel(0_u64);
         let mut pumps = JoinSet::new();
         for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(CONNECTIONS)) {
-            pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow), committed.clone()));
+            pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow), room.clone()));
         }
         let (before, _) = nodes.committed().await?;
         let mut begun = None;
         let start = Instant::now();
+        let (mut last, mut gap) = ((0, start), Duration::ZERO);
         let end = WARM_UP.saturating_add(window);
         while start.elapsed() < end && !flow.is_dry() {
             if begun.is_none() && WARM_UP <= start.elapsed() {
                 begun = Some(nodes.mark().await?);
+                (last.1, gap) = (Instant::now(), Duration::ZERO);
+                event().await?;
             }
-            told.send_replace(nodes.committed().await?.0.saturating_sub(before));
+            let done = nodes.committed().await?.0.saturating_sub(before);
+            gap = gap.max(last.1.elapsed());
+            if last.0 < done {
+                last = (done, Instant::now());
+            }
+            told.send_replace(match flow.saturation.offered {
+                Some(rate) => rate.saturating_mul(ms(start.elapsed())) / 1_000,
+                None => done.saturating_add(flow.saturation.in_flight),
+            });
             tokio::select! {
                 () = sleep(LOOK_EVERY) => (),
                 Some(ended) = pumps.join_next() => {
@@ -83,7 +105,9 @@ impl SaturationRun {
         }
         let ended = nodes.mark().await?;
         let begun = begun.ok_or(Problem::Defect("the records ran out before anything was measured"))?;
-        Ok(begun.until(&ended, flow.turned_away.load(Ordering::Relaxed)))
+        pumps.shutdown().await;
+        let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
+        Ok((Saturation { gap_ms: ms(gap), ..begun.until(&ended, flow.turned_away.load(Ordering::Relaxed)) }, unsent))
     }
 }
 
@@ -94,14 +118,14 @@ impl Flow {
     }
 }
 
-/// Sends one call after the other as long as there is room for what is on its way.
-async fn pump(client: Client, flow: Arc<Flow>, mut committed: watch::Receiver<u64>) -> Result<(), ClientError> {
-    let SaturationRun { records, batch, in_flight, .. } = &flow.saturation;
+/// Sends one call after the other; `room` tells how many records may have been sent by now.
+async fn pump(client: Client, flow: Arc<Flow>, mut room: watch::Receiver<u64>) -> Result<(), ClientError> {
+    let SaturationRun { records, batch, offered, .. } = &flow.saturation;
     loop {
+        let sent = || u64::try_from(flow.next.load(Ordering::Relaxed)).unwrap_or(u64::MAX);
+        let has_room = room.wait_for(|room| sent() < *room).await.is_ok();
         let first = flow.next.fetch_add(*batch, Ordering::Relaxed);
         let mut rest: Vec<&str> = records.iter().skip(first).take(*batch).map(String::as_str).collect();
-        let sent = u64::try_from(first).unwrap_or(u64::MAX);
-        let has_room = committed.wait_for(|done| sent.saturating_sub(*done) < *in_flight).await.is_ok();
         if rest.is_empty() || !has_room {
             return Ok(());
         }
@@ -109,6 +133,9 @@ async fn pump(client: Client, flow: Arc<Flow>, mut committed: watch::Receiver<u6
             rest = send(&client, &rest).await?;
             if !rest.is_empty() {
                 flow.turned_away.fetch_add(u64::try_from(rest.len()).unwrap_or(u64::MAX), Ordering::Relaxed);
+                if offered.is_some() {
+                    break;
+                }
                 sleep(PAUSE).await;
             }
         }

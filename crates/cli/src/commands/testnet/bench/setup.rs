@@ -2,8 +2,7 @@
 
 use std::{path::Path, time::Duration};
 
-use ed25519_dalek::SigningKey;
-use plenary_core::{Clock, Date, Demand, Digest, Genesis, MemberKey, Moment, Name};
+use plenary_core::{Clock, Date, Demand, Digest, Genesis, MemberKey, Moment, Name, RecordFile};
 use plenary_procedure::values::{Deadline, Words, Zone};
 use plenary_rpc::{answer::SubmissionState, client::Client};
 use serde_json::{Value, json};
@@ -13,9 +12,12 @@ use super::{
     workload::{self, Participant, Workload},
 };
 use crate::{
-    commands::testnet::network::{Founding, Testnet, VALIDATORS},
+    commands::testnet::network::{Founding, Testnet, validators},
     problem::Problem,
 };
+
+/// The origin by which a network is known to be one for measuring.
+const ORIGIN: &str = "plenary.example/bench";
 
 /// The group's name.
 pub const GROUP: &str = "fg-bench";
@@ -33,59 +35,59 @@ const CONTRIBUTION_DAYS: u32 = 12;
 const PATIENCE: Duration = Duration::from_secs(9);
 
 /// Founds the network in `home`.
-pub fn found(home: &Path, now: Moment) -> Result<Testnet, Problem> {
+pub fn found(home: &Path, count: u8, now: Moment) -> Result<Testnet, Problem> {
     let founding = Founding {
-        origin: "plenary.example/bench",
+        origin: ORIGIN,
         notice: "A network for a measurement; all of its records are synthetic.",
         clock: Clock::Wall,
         time: now,
-        validators: &VALIDATORS.map(str::to_owned),
+        validators: &validators(count),
         demand: Demand::default(),
     };
     Testnet::found(home, &founding)
 }
 
-/// Establishes the group, enrols everybody and announces the meeting.
-pub async fn set(network: &Testnet, nodes: &Nodes, workload: &Workload, now: Moment) -> Result<(), Problem> {
-    let url = nodes.urls().first().ok_or(Problem::Defect("a network has no nodes"))?;
-    let recorder = Recorder { ledger: Genesis::ledger(&network.genesis()?), now, client: Client::new(url)? };
-    let parent = Authority { role: "parent", name: name("tsag")?, key: network.person("tsag")? };
-    let secretariat = Authority { role: "secretariat", name: name("tsb")?, key: network.person("tsb")? };
-    let ruleset = recorder.record(&parent, "ruleset", ruleset()).await?;
-    recorder.record(&parent, "group.establish", group(ruleset, now)?).await?;
-    for participant in workload.participants() {
-        recorder.record(&secretariat, "participant.enroll", enrolment(participant)).await?;
+/// Opens the network that an earlier run has left in `home`; no other is filled with synthetic records.
+pub fn reopen(home: &Path) -> Result<Testnet, Problem> {
+    let network = Testnet::open(home)?;
+    if Genesis::from_line(&network.genesis()?).is_ok_and(|genesis| genesis.origin == ORIGIN) {
+        return Ok(network);
     }
-    recorder.record(&secretariat, "meeting.announce", meeting(now)?).await?;
-    Ok(())
+    Err(Problem::not_found(
+        format!("the network in {} is not that of a benchmark", home.display()),
+        "name a new folder, and leave out --kept",
+    ))
 }
 
-/// An organisation that signs, with its role and its key.
-struct Authority {
-    role: &'static str,
-    name: Name,
-    key: SigningKey,
+/// The records that establish the group and announce the meeting, and those that enrol everybody.
+pub fn records(network: &Testnet, workload: &Workload, now: Moment) -> Result<[Vec<RecordFile>; 2], Problem> {
+    let ledger = Genesis::ledger(&network.genesis()?);
+    let parent = ("parent", &name("tsag")?, &network.person("tsag")?);
+    let secretariat = ("secretariat", &name("tsb")?, &network.person("tsb")?);
+    let sign = |signer, record_type, body| workload::sign(ledger, now, record_type, signer, body);
+    let ruleset = sign(parent, "ruleset", ruleset())?;
+    let group = sign(parent, "group.establish", group(ruleset.id(), now)?)?;
+    let enrolments = workload.participants().iter().map(|it| sign(secretariat, "participant.enroll", enrolment(it)));
+    Ok([
+        vec![ruleset, group, sign(secretariat, "meeting.announce", meeting(now)?)?],
+        enrolments.collect::<Result<_, _>>()?,
+    ])
 }
 
-/// Records what the founding needs, one after the other.
-struct Recorder {
-    ledger: Digest,
-    now: Moment,
-    client: Client,
-}
-
-impl Recorder {
-    async fn record(&self, office: &Authority, record_type: &str, body: Value) -> Result<Digest, Problem> {
-        let signer = (office.role, &office.name, &office.key);
-        let file = workload::sign(self.ledger, self.now, record_type, signer, body)?;
-        let id = file.id();
-        match self.client.submit(&file.to_string(), PATIENCE).await?.state {
-            SubmissionState::Final => Ok(id),
-            SubmissionState::Pending | SubmissionState::Unknown | SubmissionState::Refused => {
-                Err(Problem::Pending { id, later: "look at the nodes' logs".to_owned() })
-            }
+/// Sends those of them that the network lacks, one after the other.
+pub async fn set(network: &Testnet, nodes: &Nodes, workload: &Workload, now: Moment) -> Result<(), Problem> {
+    let client = Client::new(nodes.urls().first().ok_or(Problem::Defect("a network has no nodes"))?)?;
+    let ([founding, enrolments], is_new) = (records(network, workload, now)?, nodes.committed().await?.0 == 0);
+    for file in founding.iter().filter(|_| is_new).chain(&enrolments) {
+        if client.submit(&file.to_string(), PATIENCE).await?.state != SubmissionState::Final {
+            return Err(Problem::Pending { id: file.id(), later: "look at the nodes' logs".to_owned() });
         }
     }
+    // A node that has not got the last of them yet would refuse that participant's record.
+    for (url, last) in nodes.urls().iter().zip(enrolments.last().into_iter().cycle()) {
+        Client::new(url)?.submission(last.id(), PATIENCE).await?;
+    }
+    Ok(())
 }
 
 fn name(text: &str) -> Result<Name, Problem> {

@@ -26,18 +26,26 @@ pub struct Workload {
     participants: Vec<Participant>,
     signed: Moment,
     made: u64,
+    /// What was made and not sent.
+    spare: Vec<String>,
 }
 
 impl Workload {
-    /// A supply of records for `ledger`, signed at `signed` by so many participants in turn.
-    pub fn new(ledger: Digest, signers: u16, signed: Moment) -> Result<Self, Problem> {
+    /// A supply of records for `ledger`, signed at `signed` by so many participants in turn, and numbered from `made` on.
+    pub fn new(ledger: Digest, signers: u16, (signed, made): (Moment, u64)) -> Result<Self, Problem> {
         let participants = (0..signers).map(|_| {
             let key = keys::new_key()?;
             let digits: String = Digest::of(MemberKey::of(&key).as_bytes()).to_hex().chars().take(32).collect();
             let pid = Name::parse(&digits).ok_or(Problem::Defect("a pseudonym is no name"))?;
             Ok(Participant { pid, key })
         });
-        Ok(Self { ledger, participants: participants.collect::<Result<_, Problem>>()?, signed, made: 0 })
+        Ok(Self {
+            ledger,
+            participants: participants.collect::<Result<_, Problem>>()?,
+            signed,
+            made,
+            spare: Vec::new(),
+        })
     }
 
     /// The signers.
@@ -45,8 +53,21 @@ impl Workload {
         &self.participants
     }
 
-    /// Makes record files that have not been made before, on all cores.
+    /// Record files that have not been sent before.
     pub fn make(&mut self, count: u64) -> Result<Vec<String>, Problem> {
+        let left = self.spare.len().saturating_sub(usize::try_from(count).unwrap_or(usize::MAX));
+        let mut records = self.spare.split_off(left);
+        records.extend(self.sign(count.saturating_sub(u64::try_from(records.len()).unwrap_or(u64::MAX)))?);
+        Ok(records)
+    }
+
+    /// Takes back what was not sent.
+    pub fn keep(&mut self, records: Vec<String>) {
+        self.spare.extend(records);
+    }
+
+    /// Makes new ones, on all cores.
+    fn sign(&mut self, count: u64) -> Result<Vec<String>, Problem> {
         let first = self.made;
         self.made = first.saturating_add(count);
         let threads = u64::try_from(thread::available_parallelism().map_or(1, NonZero::get)).unwrap_or(1);
