@@ -211,6 +211,11 @@ impl Documents {
         self.memory().usage.has_room(owner, bytes, self.quota_per_owner)
     }
 
+    /// Whether every owner's has.
+    pub(crate) fn all_have_room(&self, bytes: u64) -> bool {
+        self.memory().usage.most().saturating_add(bytes) <= self.quota_per_owner
+    }
+
     /// Counts a document that has come in.
     pub(crate) fn add_usage(&self, owner: Name, bytes: u64) {
         self.memory().usage.add(owner, bytes);

@@ -1,5 +1,7 @@
 //! Every type of record: what a program needs in order to write one, and to find the rules that it follows.
 
+use std::{collections::BTreeMap, sync::LazyLock};
+
 use plenary_core::Object;
 use serde_json::Value;
 
@@ -87,7 +89,9 @@ const DEFINED: &[&[Definition]] = &[
 
 /// The definition of the type with this word.
 pub(crate) fn find(word: &str) -> Option<&'static Definition> {
-    DEFINED.iter().copied().flatten().find(|definition| definition.record_type.as_str() == word)
+    static BY_WORD: LazyLock<BTreeMap<&str, &Definition>> =
+        LazyLock::new(|| DEFINED.iter().copied().flatten().map(|it| (it.record_type.as_str(), it)).collect());
+    BY_WORD.get(word).copied()
 }
 
 /// The type with this word.

@@ -24,6 +24,7 @@ pub(crate) mod noun;
 pub(crate) mod page;
 pub(crate) mod params;
 pub(crate) mod subjects;
+mod workers;
 
 pub(crate) use self::{
     method::{Context, Handler, Json, Method, MethodInfo, Reply, methods, read, wait},

@@ -69,6 +69,8 @@ const ATTESTATIONS_MAX: usize = 20;
 #[derive(Default)]
 struct Sweep {
     from: Digest,
+    /// What was looked for as the present part began.
+    wanted: BTreeSet<Digest>,
     counts: DocumentCounts,
     usage: QuotaUsage,
     /// When the next one begins, once this one is over.
@@ -220,6 +222,8 @@ impl DocumentMaintenance {
             return Ok(());
         }
         let page = view.documents(&self.sweep.from, LOOK_MAX).map_err(|error| error.to_string())?;
+        let is_in_part = |digest: &Digest| self.sweep.from <= *digest && page.next.is_none_or(|next| *digest < next);
+        self.sweep.wanted = self.wanted.iter().map(|wanted| wanted.digest).filter(is_in_part).collect();
         for digest in page.items {
             let (availability, owner) = self.maintain(view, (digest, false), pending.as_deref_mut())?;
             if let (Availability::Held, Some((owner, bytes))) = (availability, owner) {
@@ -276,7 +280,11 @@ impl DocumentMaintenance {
                 Err(error) => error!(document = %digest, %error, "what the ledger erased cannot be destroyed"),
             }
         }
-        let owner = owner_of(view, &mentions).map_err(unreadable)?;
+        // To find the owner a record is read again; of what is missing it matters only once a quota is near.
+        let fits =
+            |mention: &Mention| matches!(mention.fate, Fate::Named { bytes } if self.documents.all_have_room(bytes));
+        let is_counted = availability == Availability::Held || !mentions.iter().all(fits);
+        let owner = if is_counted { owner_of(view, &mentions).map_err(unreadable)? } else { None };
         let has_room = |(owner, bytes): &(Name, u64)| self.documents.has_room(owner, *bytes);
         if availability == Availability::Missing && owner.as_ref().is_none_or(has_room) {
             self.want(digest, &mentions, is_new);
@@ -306,8 +314,8 @@ impl DocumentMaintenance {
                 Fate::Erased => None,
             })
             .collect();
-        // Under load that would be thousands of times thousands of comparisons; to ask twice does no harm.
-        if !is_new && self.wanted.iter().any(|wanted| wanted.digest == digest) {
+        // To ask twice for a new one does no harm.
+        if !is_new && self.sweep.wanted.contains(&digest) {
             return;
         }
         // Records may state different sizes, of which one is right. What is larger than this node keeps is not asked for.

@@ -19,18 +19,27 @@ use plenary_store::{Error as StoreError, View};
 
 /// The bytes of the documents that are here, by their owners.
 #[derive(Debug, Default)]
-pub(crate) struct QuotaUsage(BTreeMap<Name, u64>);
+pub(crate) struct QuotaUsage {
+    owners: BTreeMap<Name, u64>,
+    most: u64,
+}
 
 impl QuotaUsage {
     /// Counts a document that is here.
     pub(crate) fn add(&mut self, owner: Name, bytes: u64) {
-        let sum = self.0.entry(owner).or_default();
+        let sum = self.owners.entry(owner).or_default();
         *sum = sum.saturating_add(bytes);
+        self.most = self.most.max(*sum);
+    }
+
+    /// The bytes of the owner who has the most.
+    pub(crate) const fn most(&self) -> u64 {
+        self.most
     }
 
     /// Whether so many more bytes of an owner fit into `quota`.
     pub(crate) fn has_room(&self, owner: &Name, bytes: u64, quota: u64) -> bool {
-        self.0.get(owner).copied().unwrap_or_default().saturating_add(bytes) <= quota
+        self.owners.get(owner).copied().unwrap_or_default().saturating_add(bytes) <= quota
     }
 }
 

@@ -18,9 +18,9 @@ use std::{
 };
 
 use plenary_core::{Digest, Height, Outcome, RecordEntry, RecordFile, Subject, record::type_of};
-use plenary_procedure::{execute::Base as _, record::RecordType};
+use plenary_procedure::record::RecordType;
 use plenary_rpc::view::ViewError;
-use plenary_store::{Error as StoreError, View};
+use plenary_store::Error as StoreError;
 use tokio::{sync::watch, task, time::sleep};
 use tracing::{error, info};
 
@@ -206,30 +206,25 @@ impl ApprovalArchiver {
         let mut last = self.looked;
         let mut approved = BTreeMap::new();
         for _ in 0..BLOCKS_AT_ONCE {
-            let Some(block) = last.next().map(|next| view.block(next)).transpose()?.flatten() else { break };
-            last = block.header.height;
-            for record in &block.records {
-                approved.extend(approval(&view, record)?.map(|subject| (subject, last)));
+            let Some(header) = last.next().map(|next| view.header(next)).transpose()?.flatten() else { break };
+            last = header.height;
+            let mut from = view.seal(header.log.size)?.map(|seal| seal.first);
+            while let Some(page) = from.map(|from| view.entries(from..header.log.size)).transpose()? {
+                approved.extend(page.entries.iter().filter_map(|entry| approval(entry)).map(|subject| (subject, last)));
+                from = page.next;
             }
         }
         Ok((approved, last))
     }
 }
 
-/// The deliverable that a record approves, if it does.
-fn approval(view: &View<'_>, record: &[u8]) -> Result<Option<Subject>, StoreError> {
-    // Every record passes here, and few are worth reading.
-    if type_of(record) != Some(RecordType::DETERMINE.as_str()) {
-        return Ok(None);
-    }
-    let Ok(file) = RecordFile::parse(record) else { return Ok(None) };
-    if file.record().body.get("result").and_then(|result| result.as_str()) != Some("approved") {
-        return Ok(None);
-    }
-    let Some(index) = view.record_index(&file.id())? else { return Ok(None) };
-    let entry = view.entry(index)?.unwrap_or_default();
-    let outcome = RecordEntry::split(&entry).and_then(|parts| Outcome::from_line(parts.outcome).ok());
-    Ok(outcome.into_iter().flat_map(|outcome| outcome.subjects).find(|subject| stem(subject).is_some()))
+/// The deliverable that an entry approves, if it does.
+fn approval(entry: &[u8]) -> Option<Subject> {
+    // Every entry passes here, and few are worth reading.
+    type_of(entry).filter(|word| *word == RecordType::DETERMINE.as_str())?;
+    let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
+    RecordFile::parse(file).ok()?.record().body.get("result").filter(|result| *result == "approved")?;
+    Outcome::from_line(outcome).ok()?.subjects.into_iter().find(|subject| stem(subject).is_some())
 }
 
 #[cfg(test)]

@@ -73,6 +73,8 @@ pub(crate) struct Mempool {
     /// All records, in the order of their arrival.
     arrivals: BTreeMap<u64, Digest>,
     next_arrival: u64,
+    /// No record lapses before this.
+    lasting: Moment,
     bytes: usize,
 }
 
@@ -98,6 +100,7 @@ impl Mempool {
         let arrival = self.next_arrival;
         self.next_arrival = arrival.saturating_add(1);
         queue.insert(arrival, id);
+        self.lasting = self.lasting.min(record.file().record().expires);
         self.arrivals.insert(arrival, id);
         self.records.insert(id, PendingRecord { record, signer, arrival, since: height, senders: BTreeSet::new() });
         self.bytes = bytes;
@@ -169,11 +172,15 @@ impl Mempool {
 
     /// Lets go the records whose signatures have lapsed at `time`.
     pub(crate) fn expire(&mut self, time: Moment) -> Vec<Digest> {
+        if time <= self.lasting {
+            return Vec::new();
+        }
         let lapsed = |pending: &PendingRecord| pending.record.file().record().expires < time;
         let ids: Vec<Digest> = self.records.iter().filter(|(_, pending)| lapsed(pending)).map(|(id, _)| *id).collect();
         for id in &ids {
             self.remove(id);
         }
+        self.lasting = self.records().map(|record| record.file().record().expires).min().unwrap_or(Moment::LAST);
         ids
     }
 

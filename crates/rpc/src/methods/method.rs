@@ -10,7 +10,7 @@ use rustix::time::{ClockId, clock_gettime};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
-use tokio::sync::Semaphore;
+use tokio::{sync::Semaphore, task::spawn_blocking};
 
 use crate::{
     fault::Fault,
@@ -18,7 +18,10 @@ use crate::{
         self,
         rate::{ClientBucket, Rate},
     },
-    methods::{Arguments, Param},
+    methods::{
+        Arguments, Param,
+        workers::{self, Workers},
+    },
     reason::Reason,
     view::View,
 };
@@ -124,6 +127,7 @@ pub struct Context {
     pub(crate) extensions: Extensions,
     reads: Arc<Semaphore>,
     checks: Arc<Semaphore>,
+    checkers: Arc<Workers>,
     dossiers: Arc<Semaphore>,
 }
 
@@ -131,6 +135,10 @@ pub struct Context {
 fn work_done() -> Duration {
     let worked = clock_gettime(ClockId::ThreadCPUTime);
     Duration::try_from(worked).unwrap_or_default()
+}
+
+fn lost<E>(_: E) -> Fault {
+    Fault::new(Reason::INTERNAL, "the read was given up")
 }
 
 impl Context {
@@ -144,7 +152,8 @@ impl Context {
             rate: Rate::default(),
             extensions: Extensions::new(),
             reads: semaphore(limits::READS_MAX),
-            checks: semaphore(checks),
+            checks: semaphore(checks.saturating_mul(workers::AT_ONCE * 2)),
+            checkers: Arc::new(Workers::new(checks)),
             dossiers: semaphore(limits::DOSSIERS_MAX),
         }
     }
@@ -154,7 +163,7 @@ impl Context {
         &self,
         read: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        self.work(&self.reads, read).await
+        spawn_blocking(self.job(&self.reads, read).await?).await.map_err(lost)?
     }
 
     /// Checks what costs the processor more than the disk, once there is a permit.
@@ -162,7 +171,7 @@ impl Context {
         &self,
         check: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        self.work(&self.checks, check).await
+        self.checkers.run(self.job(&self.checks, check).await?).await.map_err(lost)?
     }
 
     /// Makes a dossier, once there is a permit.
@@ -170,20 +179,20 @@ impl Context {
         &self,
         make: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        self.work(&self.dossiers, make).await
+        spawn_blocking(self.job(&self.dossiers, make).await?).await.map_err(lost)?
     }
 
-    async fn work<T: Send + 'static>(
+    /// Waits for a permit; what is left to do on a thread that may block.
+    async fn job<T, F: FnOnce(&dyn View) -> T + Send>(
         &self,
         permits: &Arc<Semaphore>,
-        read: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
-    ) -> Result<T, Fault> {
-        let lost = || Fault::new(Reason::INTERNAL, "the read was given up");
-        let permit = Arc::clone(permits).acquire_owned().await.map_err(|_| lost())?;
+        read: F,
+    ) -> Result<impl FnOnce() -> T + Send + use<T, F>, Fault> {
+        let permit = Arc::clone(permits).acquire_owned().await.map_err(lost)?;
         let (view, bucket) = (Arc::clone(&self.view), self.extensions.get::<ClientBucket>().cloned());
         // The permit goes along, so that a caller that leaves does not free it before
         // the thread is free.
-        let reading = tokio::task::spawn_blocking(move || {
+        Ok(move || {
             let begun = work_done();
             let answer = read(view.as_ref());
             if let Some(bucket) = bucket {
@@ -191,8 +200,7 @@ impl Context {
             }
             drop(permit);
             answer
-        });
-        reading.await.map_err(|_| lost())?
+        })
     }
 
     /// Carries out a call.
