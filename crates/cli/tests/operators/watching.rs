@@ -24,7 +24,7 @@ const ALERTS: &str = include_str!("../../../../node-config/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../node-config/dashboard.json");
 
 /// The labels that there are: none of them can hold a person, a document or an address.
-const LABELS: [&str; 12] = [
+const LABELS: [&str; 13] = [
     "check",
     "code",
     "commit",
@@ -34,6 +34,7 @@ const LABELS: [&str; 12] = [
     "outcome",
     "protocol",
     "reason",
+    "stage",
     "type",
     "validator",
     "version",
