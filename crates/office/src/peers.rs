@@ -10,6 +10,7 @@ use plenary_procedure::{
     values::{Pid, Text},
 };
 use plenary_rpc::answer::Participant;
+use plenary_vault::vault::Person;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -129,8 +130,12 @@ impl Office {
         let mut lacking = Vec::new();
         for participant in self.reader().all::<Participant>(group.as_str())? {
             let Some(pid) = Pid::parse(&participant.id) else { continue };
-            let fields = participant.commitments.keys().filter_map(|field| IdentityField::parse(field));
-            if fields.map(|field| self.disclose(group, &pid, field)).any(|held| matches!(held, Ok(None))) {
+            let (Some(vault), Some(known)) = (&self.vault, self.participant(group, &pid)?) else { continue };
+            // One damaged record does not keep the others from being copied.
+            if !vault
+                .is_complete(&Person { group, pid: &pid, commitments: &known.commitments, erased: None })
+                .unwrap_or(true)
+            {
                 lacking.push(Text(pid));
             }
         }

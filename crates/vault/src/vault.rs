@@ -179,6 +179,13 @@ impl Vault {
         fields.iter().map(disclose).collect()
     }
 
+    /// Whether it holds what opens each of this person's commitments; nothing is decrypted for that.
+    pub fn is_complete(&self, person: &Person<'_>) -> Result<bool, VaultError> {
+        let _lock = self.lock()?;
+        let contents = self.contents(person)?;
+        Ok(person.commitments.iter().all(|(field, commitment)| contents.contains(&(*field, commitment.0))))
+    }
+
     /// Reads all that there is of a person, and compares it with the ledger; nothing is given out.
     pub fn inspect(&self, person: &Person<'_>) -> Result<Holding, VaultError> {
         let _lock = self.lock()?;
