@@ -89,6 +89,8 @@ pub struct Gossiping {
     records: gossipsub::Behaviour,
     /// Requests and their answers.
     pub exchange: Exchange,
+    /// The lane of a link on which it can write votes; it takes none itself, as an older program does.
+    link: Exchange,
     ping: libp2p::ping::Behaviour,
 }
 
@@ -129,6 +131,7 @@ impl Raw<Gossiping> {
             cosignatures: gossip(TOPICS[1]),
             records: gossip(TOPICS[2]),
             exchange: streams(ledger, "exchange"),
+            link: streams_of(ledger, "link/agreement", ProtocolSupport::Outbound),
             ping: libp2p::ping::Behaviour::default(),
         };
         Self { swarm: swarm(keypair, behaviour), answer: vec![0; 8], ledger }
@@ -229,6 +232,11 @@ impl Raw<Gossiping> {
     /// Writes `bytes` onto a stream for requests; a request begins with four bytes of its length.
     pub fn ask(&mut self, target: &Target, bytes: &[u8]) {
         self.swarm.behaviour_mut().exchange.send_request(&target.id, bytes.to_vec());
+    }
+
+    /// Writes `bytes` onto the lane of a link that is for votes; each message begins with four bytes of its length.
+    pub fn write_on_link(&mut self, target: &Target, bytes: &[u8]) {
+        self.swarm.behaviour_mut().link.send_request(&target.id, bytes.to_vec());
     }
 
     /// Says something on a topic.
@@ -373,10 +381,14 @@ fn swarm<B: NetworkBehaviour>(keypair: Keypair, behaviour: B) -> Swarm<B> {
         .build()
 }
 
-fn streams(ledger: Digest, protocol: &str) -> Exchange {
-    let name = StreamProtocol::try_from_owned(format!("/plenary/{}/{protocol}/1", ledger.to_hex())).unwrap();
+fn streams(ledger: Digest, name: &str) -> Exchange {
+    streams_of(ledger, name, ProtocolSupport::Full)
+}
+
+fn streams_of(ledger: Digest, name: &str, support: ProtocolSupport) -> Exchange {
+    let name = StreamProtocol::try_from_owned(format!("/plenary/{}/{name}/1", ledger.to_hex())).unwrap();
     let config = request_response::Config::default().with_max_concurrent_streams(4_096);
-    Exchange::new([(name, ProtocolSupport::Full)], config)
+    Exchange::new([(name, support)], config)
 }
 
 fn topic_name(ledger: Digest, topic: &str) -> IdentTopic {

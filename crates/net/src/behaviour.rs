@@ -10,6 +10,7 @@ use crate::{
     exchange, gossip,
     identity::Identity,
     limits,
+    links::streams,
     topic::{RequestKind, Topic},
 };
 
@@ -23,6 +24,7 @@ pub(crate) struct Behaviour {
     pub(crate) agreement: gossip::Behaviour,
     pub(crate) cosignatures: gossip::Behaviour,
     pub(crate) records: gossip::Behaviour,
+    pub(crate) links: streams::Behaviour,
     pub(crate) blocks: exchange::Behaviour,
     pub(crate) documents: exchange::Behaviour,
     pub(crate) statements: exchange::Behaviour,
@@ -47,6 +49,7 @@ impl Behaviour {
             agreement: gossip(Topic::Agreement)?,
             cosignatures: gossip(Topic::Cosignatures)?,
             records: gossip(Topic::Records)?,
+            links: streams::Behaviour::new(ledger)?,
             blocks: exchange(RequestKind::Blocks.name())?,
             documents: exchange(RequestKind::Documents.name())?,
             statements: exchange("statements")?,

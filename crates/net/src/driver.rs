@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, VecDeque},
-    sync::Arc,
+    sync::{Arc, atomic::Ordering},
 };
 
 use libp2p::{
@@ -24,9 +24,14 @@ use crate::{
     error::{Misbehaviour, RequestFailure},
     event::{Delivery, Event, EventSenders, MessageId, QueryId, RequestId},
     exchange::{self, claims_too_much},
-    handle::{Commands, Control, Counters, Verdict, count},
+    handle::{Commands, Control, Counters, Publication, Route, Verdict, count},
     identity::{Peer, PeerName},
     limits::{self, Budget},
+    links::{
+        LinkEvent, Links,
+        lanes::Inbox,
+        streams::{Lane, Opened, Writer},
+    },
     members::{Connections, Members},
     redial::DialSchedule,
     topic::{PerTopic, RequestKind, Topic},
@@ -54,6 +59,7 @@ pub(crate) struct Driver {
     counters: Arc<Counters>,
     members: Members,
     connections: Connections,
+    links: Links,
     dials: DialSchedule,
     published: PerTopic<Bucket>,
     /// Requests of peers that the node has not answered.
@@ -89,6 +95,7 @@ impl Driver {
             counters,
             members: Members::new(own),
             connections: Connections::default(),
+            links: Links::new(own),
             dials: DialSchedule::new(own),
             published,
             inbound: BTreeMap::new(),
@@ -125,12 +132,13 @@ impl Driver {
                     Some(command) => self.on_control(command),
                     None => break,
                 },
-                Some(bytes) = self.commands.publish.agreement.recv(), if free.agreement =>
-                    self.publish(Topic::Agreement, bytes),
-                Some(bytes) = self.commands.publish.cosignatures.recv(), if free.cosignatures =>
-                    self.publish(Topic::Cosignatures, bytes),
-                Some(bytes) = self.commands.publish.records.recv(), if free.records =>
-                    self.publish(Topic::Records, bytes),
+                Some(message) = self.commands.publish.agreement.recv(), if free.agreement =>
+                    self.publish(Topic::Agreement, message),
+                Some(message) = self.commands.publish.cosignatures.recv(), if free.cosignatures =>
+                    self.publish(Topic::Cosignatures, message),
+                Some(message) = self.commands.publish.records.recv(), if free.records =>
+                    self.publish(Topic::Records, message),
+                event = self.links.next() => self.on_link(event),
                 Some(verdict) = self.commands.verdicts.recv() => self.on_verdict(verdict),
                 event = self.swarm.select_next_some(), if self.outbox.len() < limits::CONTROL_EVENTS =>
                     self.on_swarm(event),
@@ -145,6 +153,7 @@ impl Driver {
         }
         // The port is free and the connections closed before the node's
         // `Events` end, so that it may start again at once.
+        drop(self.links);
         drop(self.swarm);
         drop(self.events);
     }
@@ -203,14 +212,51 @@ impl Driver {
         }
     }
 
-    fn publish(&mut self, topic: Topic, bytes: Vec<u8>) {
+    fn publish(&mut self, topic: Topic, Publication { bytes, route }: Publication) {
         let cost = Budget::of(topic).cost(bytes.len());
         self.published.of_mut(topic).owe(Instant::now(), cost);
-        let name = self.topics.of(topic).clone();
+        let is_sent = match route {
+            Route::All if !self.counters.is_linked.load(Ordering::Relaxed) => {
+                let name = self.topics.of(topic).clone();
+                self.swarm.behaviour_mut().gossip(topic).publish(name, bytes).is_ok()
+            }
+            Route::All | Route::Links => self.links.send(None, topic, bytes),
+            Route::Link(peer) => self.links.send(Some(peer), topic, bytes),
+        };
         let counters = self.counters.topics.of(topic);
-        match self.swarm.behaviour_mut().gossip(topic).publish(name, bytes) {
-            Ok(_) => count(&counters.published),
-            Err(_) => count(&counters.unsent),
+        count(if is_sent { &counters.published } else { &counters.unsent });
+    }
+
+    /// Gives a stream to the link of its connection.
+    fn on_opened(&mut self, Opened { peer, connection, lane, writer, stream }: Opened) {
+        match (writer, lane) {
+            _ if !self.links.has(peer, connection) => {}
+            (Writer::Own, _) => self.links.write(peer, lane, stream),
+            (Writer::Peer, Lane::Neighbours) => self.links.read_neighbours(peer, stream),
+            (Writer::Peer, Lane::Messages(topic)) => {
+                let Some(room) = self.members.quota(peer, topic).map(|quota| Arc::clone(&quota.queue)) else { return };
+                let (node, counters) = (self.events.messages.of(topic).clone(), Arc::clone(&self.counters));
+                self.links.read_messages(stream, Inbox { author: peer, topic, room, node, counters });
+            }
+        }
+        self.choose_route();
+    }
+
+    fn on_link(&mut self, event: LinkEvent) {
+        match event {
+            LinkEvent::Heard => self.choose_route(),
+            LinkEvent::Broken(connection) => {
+                self.swarm.close_connection(connection);
+            }
+            LinkEvent::TooLong(peer) => self.cut(peer, Misbehaviour::FrameTooLong),
+        }
+    }
+
+    /// Goes over to links, or back to gossip, after something has changed about them.
+    fn choose_route(&self) {
+        let is_linked = self.links.reach_all();
+        if self.counters.is_linked.swap(is_linked, Ordering::Relaxed) != is_linked {
+            tracing::debug!(is_linked, "messages take another way");
         }
     }
 
@@ -222,8 +268,8 @@ impl Driver {
     }
 
     fn judge(&mut self, id: &MessageId, acceptance: MessageAcceptance) {
+        let Some(message) = id.gossip.as_deref().map(gossipsub::MessageId::new) else { return };
         let gossip = self.swarm.behaviour_mut().gossip(id.topic);
-        let message = gossipsub::MessageId::new(&id.id);
         gossip.report_message_validation_result(&message, &id.forwarder.id(), acceptance);
     }
 
@@ -278,14 +324,18 @@ impl Driver {
                     self.tell(Event::Listening { address });
                 }
             }
-            SwarmEvent::ConnectionEstablished { peer_id, .. } => {
+            SwarmEvent::ConnectionEstablished { peer_id, connection_id, .. } => {
                 let peer = PeerName::from_id(peer_id);
                 self.connections.opened(peer, Instant::now());
                 self.members.reconnected(peer);
                 self.dials.connected(peer);
+                self.links.connected(peer, connection_id);
+                self.choose_route();
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => {
                 let peer = PeerName::from_id(peer_id);
+                self.links.disconnected(peer);
+                self.choose_route();
                 if self.connections.closed(peer) {
                     self.tell(Event::Disconnected { peer });
                 }
@@ -320,6 +370,7 @@ impl Driver {
             BehaviourEvent::Agreement(event) => self.on_gossip(Topic::Agreement, event),
             BehaviourEvent::Cosignatures(event) => self.on_gossip(Topic::Cosignatures, event),
             BehaviourEvent::Records(event) => self.on_gossip(Topic::Records, event),
+            BehaviourEvent::Links(opened) => self.on_opened(opened),
             BehaviourEvent::Blocks(event) => self.on_exchange(RequestKind::Blocks, event),
             BehaviourEvent::Documents(event) => self.on_exchange(RequestKind::Documents, event),
             BehaviourEvent::Statements(event) => self.on_statement(event),
@@ -335,7 +386,7 @@ impl Driver {
         match event {
             gossipsub::Event::Message { propagation_source, message_id, message } => {
                 let forwarder = PeerName::from_id(propagation_source);
-                let id = MessageId { topic, forwarder, id: message_id.0 };
+                let id = MessageId { topic, forwarder, gossip: Some(message_id.0) };
                 if let Err(acceptance) = self.deliver(&id, message) {
                     self.judge(&id, acceptance);
                 }

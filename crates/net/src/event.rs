@@ -17,7 +17,15 @@ pub struct MessageId {
     pub(crate) topic: Topic,
     /// The peer that handed the message to us, which need not be its author.
     pub(crate) forwarder: PeerName,
-    pub(crate) id: Vec<u8>,
+    /// Its id in gossip; none if it came over a link.
+    pub(crate) gossip: Option<Vec<u8>>,
+}
+
+impl MessageId {
+    /// Whether the message came from its author over a link, and so is passed on to nobody.
+    pub const fn is_direct(&self) -> bool {
+        self.gossip.is_none()
+    }
 }
 
 /// A request of a peer, to be answered with this number.
@@ -59,13 +67,13 @@ pub enum Event {
         /// The statement.
         bytes: Vec<u8>,
     },
-    /// `author`, which is in the set, has signed and published `bytes`.
+    /// `author`, which is in the set, has published `bytes`: signed, or over its own link.
     ///
     /// Others get the message from us only after `Handle::accept`.
     Message {
         /// The topic.
         topic: Topic,
-        /// The node that signed the message. Blame for its content belongs to it alone.
+        /// The node that published the message. Blame for its content belongs to it alone.
         author: PeerName,
         /// The payload.
         bytes: Vec<u8>,

@@ -89,7 +89,7 @@ impl Codec for Frames {
     }
 }
 
-async fn read_frame<T: AsyncRead + Unpin>(io: &mut T, limit: usize) -> io::Result<Vec<u8>> {
+pub(crate) async fn read_frame<T: AsyncRead + Unpin>(io: &mut T, limit: usize) -> io::Result<Vec<u8>> {
     let mut prefix = [0; 4];
     io.read_exact(&mut prefix).await?;
     let length = u32::from_be_bytes(prefix);
@@ -109,7 +109,7 @@ async fn read_body<T: AsyncRead + Unpin>(io: &mut T, length: u32, bytes: &mut Ve
     Ok(())
 }
 
-async fn write_frame<T: AsyncWrite + Unpin>(io: &mut T, bytes: &[u8], limit: usize) -> io::Result<()> {
+pub(crate) async fn write_frame<T: AsyncWrite + Unpin>(io: &mut T, bytes: &[u8], limit: usize) -> io::Result<()> {
     let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= limit);
     let length = length.ok_or(io::ErrorKind::InvalidInput)?;
     io.write_all(&length.to_be_bytes()).await?;

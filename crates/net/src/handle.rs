@@ -5,7 +5,7 @@
 
 use std::sync::{
     Arc,
-    atomic::{AtomicU64, Ordering},
+    atomic::{AtomicBool, AtomicU64, Ordering},
 };
 
 use tokio::sync::mpsc;
@@ -28,6 +28,24 @@ pub(crate) enum Control {
     Report { peer: PeerName, misbehaviour: Misbehaviour },
 }
 
+/// A message on its way to the driver.
+#[derive(Debug)]
+pub(crate) struct Publication {
+    pub(crate) bytes: Vec<u8>,
+    pub(crate) route: Route,
+}
+
+/// Who gets a message, and how.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Route {
+    /// Everybody, whichever way leads there.
+    All,
+    /// Every peer that has a link.
+    Links,
+    /// This peer, if it has a link.
+    Link(PeerName),
+}
+
 /// What the node thinks of a message.
 #[derive(Debug)]
 pub(crate) enum Verdict {
@@ -40,7 +58,7 @@ pub(crate) enum Verdict {
 pub(crate) struct Commands {
     pub(crate) control: mpsc::Receiver<Control>,
     pub(crate) verdicts: mpsc::Receiver<Verdict>,
-    pub(crate) publish: PerTopic<mpsc::Receiver<Vec<u8>>>,
+    pub(crate) publish: PerTopic<mpsc::Receiver<Publication>>,
 }
 
 /// The node's end of the network. The network stops when the last one is gone.
@@ -48,7 +66,7 @@ pub(crate) struct Commands {
 pub struct Handle {
     control: mpsc::Sender<Control>,
     verdicts: mpsc::Sender<Verdict>,
-    publish: Arc<PerTopic<mpsc::Sender<Vec<u8>>>>,
+    publish: Arc<PerTopic<mpsc::Sender<Publication>>>,
     queries: Arc<AtomicU64>,
     counters: Arc<Counters>,
 }
@@ -57,18 +75,32 @@ impl Handle {
     /// Sends `bytes` to all peers. A peer that is not connected now, or soon
     /// after, does not get them.
     pub fn publish(&self, topic: Topic, bytes: Vec<u8>) -> Result<(), Error> {
-        within(bytes.len(), Budget::of(topic).message_bytes)?;
-        self.publish.of(topic).try_send(bytes).map_err(Error::from)
+        self.route(topic, Publication { bytes, route: Route::All })
     }
 
-    /// Lets the message be passed on to peers that have not got it.
+    /// Whether links reach everybody, as of a moment ago.
+    pub fn is_linked(&self) -> bool {
+        self.counters.is_linked.load(Ordering::Relaxed)
+    }
+
+    /// Sends `bytes` over links alone, to one peer or to all: what older programs cannot read is never gossiped.
+    pub fn send(&self, to: Option<PeerName>, topic: Topic, bytes: Vec<u8>) -> Result<(), Error> {
+        self.route(topic, Publication { bytes, route: to.map_or(Route::Links, Route::Link) })
+    }
+
+    fn route(&self, topic: Topic, publication: Publication) -> Result<(), Error> {
+        within(publication.bytes.len(), Budget::of(topic).message_bytes)?;
+        self.publish.of(topic).try_send(publication).map_err(Error::from)
+    }
+
+    /// Lets the message be passed on to peers that have not got it, if it was gossiped.
     pub fn accept(&self, id: MessageId) -> Result<(), Error> {
-        self.verdicts.try_send(Verdict::Accept(id)).map_err(Error::from)
+        if id.is_direct() { Ok(()) } else { self.verdicts.try_send(Verdict::Accept(id)).map_err(Error::from) }
     }
 
     /// Forgets the message. Nobody is blamed by this; see `report`.
     pub fn reject(&self, id: MessageId) -> Result<(), Error> {
-        self.verdicts.try_send(Verdict::Reject(id)).map_err(Error::from)
+        if id.is_direct() { Ok(()) } else { self.verdicts.try_send(Verdict::Reject(id)).map_err(Error::from) }
     }
 
     /// Asks `peer`; a `Response` or `RequestFailed` with the returned number
@@ -203,12 +235,13 @@ pub(crate) struct Counters {
     pub(crate) topics: PerTopic<TopicCounters>,
     pub(crate) strangers: AtomicU64,
     pub(crate) cuts: AtomicU64,
+    pub(crate) is_linked: AtomicBool,
 }
 
 impl Counters {
     pub(crate) fn new() -> Self {
         let topics = PerTopic::each(|_| TopicCounters::default());
-        Self { topics, strangers: AtomicU64::new(0), cuts: AtomicU64::new(0) }
+        Self { topics, strangers: AtomicU64::new(0), cuts: AtomicU64::new(0), is_linked: AtomicBool::new(false) }
     }
 
     fn read(&self) -> Counts {

@@ -9,8 +9,8 @@
 //! Events ◀── one bounded queue per topic ──────────── owns the swarm
 //! ```
 //!
-//! Each topic is a gossip protocol of its own with its own streams, so that a
-//! flood of records neither delays nor displaces what validators agree with.
+//! Messages go over `links` where these reach everybody, and by `gossip` where not. Either way each topic has
+//! streams of its own, so that a flood of records neither delays nor displaces what validators agree with.
 
 mod behaviour;
 mod bucket;
@@ -22,6 +22,7 @@ mod gossip;
 mod handle;
 mod identity;
 pub mod limits;
+mod links;
 mod members;
 mod network;
 mod redial;

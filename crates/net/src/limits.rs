@@ -44,8 +44,8 @@ pub const HANDSHAKE_TIME: Duration = Duration::from_secs(5);
 /// not is dialled afresh, since it would hear nothing from us.
 pub const JOIN_TIME: Duration = Duration::from_secs(5);
 /// Streams on one connection: three topics both ways, ping both ways, and four
-/// for each kind of request, twice over for those that are being replaced.
-pub const STREAMS: usize = 32;
+/// for each kind of request, twice over for those that are being replaced; and the eight of a link.
+pub const STREAMS: usize = 40;
 /// Streams whose protocol a peer has not yet named.
 pub const STREAMS_NEGOTIATING: usize = 16;
 /// Handler events that a connection may queue before it stops reading: with
@@ -156,7 +156,7 @@ impl Budget {
     }
 }
 
-/// Votes of 200 bytes and proposals with blocks of 256 KiB. Four thousand votes
+/// Votes of 200 bytes and proposals with blocks of 1 MiB. Four thousand votes
 /// per second from one author are ten times what the fastest ledger needs and
 /// cost a fifth of a core to check. The heartbeat stays below the shortest
 /// round, so that one lost link does not lose the round.
@@ -190,6 +190,15 @@ const COSIGNATURES: Budget = Budget {
     author_queue_bytes: MIB,
     event_queue: PEERS * 1024,
     heartbeat: Duration::from_millis(500),
+};
+
+/// The keys of a peer's neighbours, whenever one comes or goes: eight lists a second, and a hundred at once.
+pub(crate) const NEIGHBOURS: Budget = Budget {
+    message_bytes: PEERS * 32,
+    message_cost_bytes: PEERS * 32,
+    received_bytes_per_second: 16 * 1024,
+    received_burst_bytes: 200 * 1024,
+    ..COSIGNATURES
 };
 
 /// Records of about 1 KiB, 48 KiB at most, alone or a few together. A record

@@ -7,13 +7,13 @@ use plenary_tests::peer::{Gossiping, GossipingEvent, Raw};
 use crate::nodes::{Node, connected, ledger};
 
 /// A peer whose secret is 32 times `seed`, and its name.
-fn raw(seed: u8) -> (Raw<Gossiping>, PeerName) {
+pub(crate) fn raw(seed: u8) -> (Raw<Gossiping>, PeerName) {
     let name = Identity::from_secret([seed; 32]).unwrap().peer_name();
     (Raw::gossiping(&[seed; 32].into(), ledger()), name)
 }
 
 /// Two nodes that hold `raw` for one of the set, and are connected.
-async fn pair_with(raw: PeerName, seeds: [u8; 2]) -> Vec<Node> {
+pub(crate) async fn pair_with(raw: PeerName, seeds: [u8; 2]) -> Vec<Node> {
     let mut nodes = connected(&seeds).await;
     let peers = vec![nodes[0].peer(), nodes[1].peer(), Peer { name: raw, address: None }];
     for node in &mut nodes {
@@ -23,7 +23,7 @@ async fn pair_with(raw: PeerName, seeds: [u8; 2]) -> Vec<Node> {
 }
 
 /// The two nodes still hear each other, over the connection they had.
-async fn assert_untouched(nodes: &mut [Node]) {
+pub(crate) async fn assert_untouched(nodes: &mut [Node]) {
     let [one, two] = [nodes[0].name, nodes[1].name];
     nodes[0].handle.publish(Topic::Agreement, b"as before".to_vec()).unwrap();
     nodes[1].until_message(Topic::Agreement, one, b"as before").await;

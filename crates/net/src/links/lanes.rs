@@ -1,0 +1,108 @@
+//! The two ends of a lane. Its frames are those of `exchange`: a length, then so many bytes.
+//!
+//! Nothing is dropped on the way in: whoever sends more than its budget is read no faster, and fills its own queue.
+
+use std::{io, sync::Arc};
+
+use libp2p::{Stream, futures::io::BufWriter};
+use tokio::{
+    sync::{OwnedSemaphorePermit, Semaphore, mpsc},
+    time::{Instant, sleep_until},
+};
+
+use crate::{
+    bucket::Bucket,
+    event::{Delivery, Event, MessageId},
+    exchange::{read_frame, write_frame},
+    handle::{Counters, count},
+    identity::PeerName,
+    limits::{self, Budget},
+    topic::Topic,
+};
+
+/// The frames that wait to be written to a stream.
+pub(super) struct Outgoing {
+    frames: mpsc::Sender<(Arc<Vec<u8>>, OwnedSemaphorePermit)>,
+    bytes: Arc<Semaphore>,
+}
+
+impl Outgoing {
+    /// A queue, and the work of writing it to `stream`.
+    pub(super) fn to(stream: Stream, budget: Budget) -> (Self, impl Future<Output = io::Result<()>>) {
+        let (frames, mut waiting) = mpsc::channel::<(Arc<Vec<u8>>, _)>(budget.peer_queue);
+        let writing = async move {
+            // A length and a vote then cross the network together.
+            let mut stream = BufWriter::new(stream);
+            while let Some((frame, _permit)) = waiting.recv().await {
+                write_frame(&mut stream, &frame, budget.message_bytes).await?;
+            }
+            Ok(())
+        };
+        (Self { frames, bytes: Arc::new(Semaphore::new(budget.author_queue_bytes)) }, writing)
+    }
+
+    /// Whether there was room for the frame.
+    pub(super) fn push(&self, frame: &Arc<Vec<u8>>) -> bool {
+        let bytes = u32::try_from(frame.len()).unwrap_or(u32::MAX);
+        let permit = Arc::clone(&self.bytes).try_acquire_many_owned(bytes);
+        permit.is_ok_and(|permit| self.frames.try_send((Arc::clone(frame), permit)).is_ok())
+    }
+}
+
+/// A stream that is read no faster than a budget allows.
+struct Incoming {
+    stream: Stream,
+    budget: Budget,
+    rate: Bucket,
+}
+
+impl Incoming {
+    fn new(stream: Stream, budget: Budget) -> Self {
+        let rate = Bucket::new(budget.received_bytes_per_second, budget.received_burst_bytes, Instant::now());
+        Self { stream, budget, rate }
+    }
+
+    async fn next(&mut self) -> io::Result<Vec<u8>> {
+        if let Some(free) = self.rate.free_at(Instant::now()) {
+            sleep_until(free).await;
+        }
+        let frame = read_frame(&mut self.stream, self.budget.message_bytes).await?;
+        self.rate.owe(Instant::now(), self.budget.cost(frame.len()));
+        Ok(frame)
+    }
+}
+
+/// Where the messages of one author and topic go.
+pub(crate) struct Inbox {
+    pub(crate) author: PeerName,
+    pub(crate) topic: Topic,
+    /// The bytes of the author that may still wait for the node, gossiped ones too.
+    pub(crate) room: Arc<Semaphore>,
+    pub(crate) node: mpsc::Sender<Delivery>,
+    pub(crate) counters: Arc<Counters>,
+}
+
+/// Hands the messages of a stream to the node.
+pub(super) async fn read_messages(stream: Stream, inbox: Inbox) -> io::Result<()> {
+    let Inbox { author, topic, room, node, counters } = inbox;
+    let mut incoming = Incoming::new(stream, Budget::of(topic));
+    loop {
+        let bytes = incoming.next().await?;
+        let cost = u32::try_from(incoming.budget.cost(bytes.len())).unwrap_or(u32::MAX);
+        let Ok(permit) = Arc::clone(&room).acquire_many_owned(cost).await else { return Ok(()) };
+        let Ok(place) = node.reserve().await else { return Ok(()) };
+        count(&counters.topics.of(topic).delivered);
+        let event = Event::Message { topic, author, bytes, id: MessageId { topic, forwarder: author, gossip: None } };
+        place.send(Delivery { event, _permit: permit });
+    }
+}
+
+/// A peer, and the keys of its neighbours.
+pub(super) type Neighbours = (PeerName, Vec<u8>);
+
+/// Hands on each list of its neighbours that `peer` sends.
+pub(super) async fn read_neighbours(stream: Stream, peer: PeerName, lists: mpsc::Sender<Neighbours>) -> io::Result<()> {
+    let mut incoming = Incoming::new(stream, limits::NEIGHBOURS);
+    while lists.send((peer, incoming.next().await?)).await.is_ok() {}
+    Ok(())
+}

@@ -1,0 +1,224 @@
+//! Opens the streams of a link on every connection, and hands them over with those that the peer opens.
+
+use std::{
+    collections::VecDeque,
+    convert::Infallible,
+    future::{Ready, ready},
+    sync::Arc,
+    task::{Context, Poll},
+};
+
+use libp2p::{
+    Multiaddr, PeerId, Stream, StreamProtocol,
+    core::{Endpoint, InboundUpgrade, OutboundUpgrade, UpgradeInfo, transport::PortUse},
+    swarm::{
+        ConnectionDenied, ConnectionHandler, ConnectionHandlerEvent, ConnectionId, FromSwarm, NetworkBehaviour,
+        SubstreamProtocol, ToSwarm,
+        handler::{ConnectionEvent, FullyNegotiatedInbound, FullyNegotiatedOutbound},
+    },
+};
+use plenary_core::Digest;
+
+use crate::{error::Error, identity::PeerName, topic::Topic};
+
+/// What a stream carries. Each has its own, so that records hold up no votes.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Lane {
+    /// The messages of a topic.
+    Messages(Topic),
+    /// The peers that the sender is connected with, whenever they change.
+    Neighbours,
+}
+
+impl Lane {
+    pub(crate) const ALL: [Self; 4] = [
+        Self::Messages(Topic::Agreement),
+        Self::Messages(Topic::Cosignatures),
+        Self::Messages(Topic::Records),
+        Self::Neighbours,
+    ];
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Messages(topic) => topic.name(),
+            Self::Neighbours => "neighbours",
+        }
+    }
+}
+
+/// Who writes to a stream; the other one reads.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Writer {
+    Own,
+    Peer,
+}
+
+/// A stream whose protocol is agreed.
+#[derive(Debug)]
+pub(crate) struct Opened {
+    pub(crate) peer: PeerName,
+    pub(crate) connection: ConnectionId,
+    pub(crate) lane: Lane,
+    pub(crate) writer: Writer,
+    pub(crate) stream: Stream,
+}
+
+/// A lane and the name of its protocol.
+#[derive(Clone, Debug)]
+pub(crate) struct Protocol(Lane, StreamProtocol);
+
+impl AsRef<str> for Protocol {
+    fn as_ref(&self) -> &str {
+        self.1.as_ref()
+    }
+}
+
+/// The protocols that a stream may have.
+#[derive(Clone, Debug)]
+pub(crate) struct Protocols(Arc<[Protocol]>);
+
+impl UpgradeInfo for Protocols {
+    type Info = Protocol;
+    type InfoIter = Vec<Protocol>;
+
+    fn protocol_info(&self) -> Vec<Protocol> {
+        self.0.to_vec()
+    }
+}
+
+impl InboundUpgrade<Stream> for Protocols {
+    type Output = (Lane, Stream);
+    type Error = Infallible;
+    type Future = Ready<Result<Self::Output, Infallible>>;
+
+    fn upgrade_inbound(self, stream: Stream, Protocol(lane, _): Protocol) -> Self::Future {
+        ready(Ok((lane, stream)))
+    }
+}
+
+impl OutboundUpgrade<Stream> for Protocols {
+    type Output = (Lane, Stream);
+    type Error = Infallible;
+    type Future = Ready<Result<Self::Output, Infallible>>;
+
+    fn upgrade_outbound(self, stream: Stream, Protocol(lane, _): Protocol) -> Self::Future {
+        ready(Ok((lane, stream)))
+    }
+}
+
+/// The behaviour that does so.
+pub(crate) struct Behaviour {
+    protocols: Protocols,
+    opened: VecDeque<Opened>,
+}
+
+impl Behaviour {
+    pub(crate) fn new(ledger: Digest) -> Result<Self, Error> {
+        let protocol = |lane: Lane| {
+            let name = format!("/plenary/{}/link/{}/1", ledger.to_hex(), lane.name());
+            StreamProtocol::try_from_owned(name).map(|name| Protocol(lane, name)).map_err(|_| Error::Settings)
+        };
+        let protocols = Protocols(Lane::ALL.into_iter().map(protocol).collect::<Result<_, _>>()?);
+        Ok(Self { protocols, opened: VecDeque::new() })
+    }
+
+    fn handler(&self, connection: ConnectionId, peer: PeerId) -> Handler {
+        Handler {
+            peer: PeerName::from_id(peer),
+            connection,
+            unopened: self.protocols.0.to_vec(),
+            awaited: self.protocols.clone(),
+            opened: VecDeque::new(),
+        }
+    }
+}
+
+impl NetworkBehaviour for Behaviour {
+    type ConnectionHandler = Handler;
+    type ToSwarm = Opened;
+
+    fn handle_established_inbound_connection(
+        &mut self,
+        connection: ConnectionId,
+        peer: PeerId,
+        _: &Multiaddr,
+        _: &Multiaddr,
+    ) -> Result<Handler, ConnectionDenied> {
+        Ok(self.handler(connection, peer))
+    }
+
+    fn handle_established_outbound_connection(
+        &mut self,
+        connection: ConnectionId,
+        peer: PeerId,
+        _: &Multiaddr,
+        _: Endpoint,
+        _: PortUse,
+    ) -> Result<Handler, ConnectionDenied> {
+        Ok(self.handler(connection, peer))
+    }
+
+    fn on_connection_handler_event(&mut self, _: PeerId, _: ConnectionId, opened: Opened) {
+        self.opened.push_back(opened);
+    }
+
+    fn on_swarm_event(&mut self, _: FromSwarm<'_>) {}
+
+    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Opened, Infallible>> {
+        self.opened.pop_front().map_or(Poll::Pending, |opened| Poll::Ready(ToSwarm::GenerateEvent(opened)))
+    }
+}
+
+/// Its part on one connection.
+pub(crate) struct Handler {
+    peer: PeerName,
+    connection: ConnectionId,
+    unopened: Vec<Protocol>,
+    /// The lanes that the peer has yet to open. It opens each once: another stream would bring a budget of its own.
+    awaited: Protocols,
+    opened: VecDeque<Opened>,
+}
+
+impl ConnectionHandler for Handler {
+    type FromBehaviour = Infallible;
+    type ToBehaviour = Opened;
+    type InboundProtocol = Protocols;
+    type OutboundProtocol = Protocols;
+    type InboundOpenInfo = ();
+    type OutboundOpenInfo = ();
+
+    fn listen_protocol(&self) -> SubstreamProtocol<Protocols> {
+        SubstreamProtocol::new(self.awaited.clone(), ())
+    }
+
+    fn on_behaviour_event(&mut self, event: Infallible) {
+        match event {}
+    }
+
+    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ConnectionHandlerEvent<Protocols, (), Opened>> {
+        if let Some(opened) = self.opened.pop_front() {
+            return Poll::Ready(ConnectionHandlerEvent::NotifyBehaviour(opened));
+        }
+        let Some(protocol) = self.unopened.pop() else { return Poll::Pending };
+        let protocol = SubstreamProtocol::new(Protocols([protocol].into()), ());
+        Poll::Ready(ConnectionHandlerEvent::OutboundSubstreamRequest { protocol })
+    }
+
+    /// An older program refuses every lane, and goes on hearing gossip.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the library may add events; none of them concerns us")]
+    fn on_connection_event(&mut self, event: ConnectionEvent<'_, Protocols, Protocols>) {
+        let (writer, (lane, stream)) = match event {
+            ConnectionEvent::FullyNegotiatedOutbound(FullyNegotiatedOutbound { protocol, .. }) => {
+                (Writer::Own, protocol)
+            }
+            ConnectionEvent::FullyNegotiatedInbound(FullyNegotiatedInbound { protocol, .. })
+                if self.awaited.0.iter().any(|awaited| awaited.0 == protocol.0) =>
+            {
+                self.awaited.0 = self.awaited.0.iter().filter(|awaited| awaited.0 != protocol.0).cloned().collect();
+                (Writer::Peer, protocol)
+            }
+            _ => return,
+        };
+        self.opened.push_back(Opened { peer: self.peer, connection: self.connection, lane, writer, stream });
+    }
+}
