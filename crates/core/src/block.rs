@@ -11,8 +11,11 @@ use crate::{
     time::Moment,
 };
 
-/// The largest encoded block, in bytes.
+/// The largest encoded block under the first edition of the rules, in bytes.
 pub const BLOCK_BYTES_MAX: usize = 262_144;
+
+/// The largest under any edition.
+pub const LARGE_BLOCK_BYTES_MAX: usize = 1_048_576;
 
 /// The position of a block in the ledger; the genesis block is zero.
 #[derive(Clone, Copy, Debug, Default, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize, Deserialize)]
@@ -152,9 +155,14 @@ impl Block {
     /// The digest of `records` that a header carries: of the domain and the
     /// SHA-256 of each file in turn.
     pub fn digest_of<R: AsRef<[u8]>>(records: &[R]) -> Digest {
+        Self::digest_of_files(records.iter().map(|record| Digest::of(record.as_ref())))
+    }
+
+    /// The same from the SHA-256 of each file.
+    pub fn digest_of_files(files: impl IntoIterator<Item = Digest>) -> Digest {
         let mut bytes = Self::RECORDS_DOMAIN.to_vec();
-        for record in records {
-            bytes.extend_from_slice(Digest::of(record.as_ref()).as_bytes());
+        for file in files {
+            bytes.extend_from_slice(file.as_bytes());
         }
         Digest::of(&bytes)
     }
@@ -164,14 +172,21 @@ impl Block {
         self.header.id()
     }
 
-    /// Encodes the block, or fails if it exceeds `BLOCK_BYTES_MAX`.
+    /// How many bytes its encoding has: the header, and the number of records and each of them after eight of length.
+    pub fn encoded_len(&self) -> usize {
+        let header = codec::encode::<1024, Header>(&self.header).map_or(0, |bytes| bytes.len());
+        let records = self.records.iter().map(|record| record.len().saturating_add(8));
+        records.fold(header.saturating_add(8), usize::saturating_add)
+    }
+
+    /// Encodes the block, or fails if it exceeds `LARGE_BLOCK_BYTES_MAX`.
     pub fn encode(&self) -> Result<Vec<u8>, CodecError> {
-        codec::encode::<BLOCK_BYTES_MAX, Self>(self)
+        codec::encode::<LARGE_BLOCK_BYTES_MAX, Self>(self)
     }
 
     /// Decodes a block whose records are those that its header names.
     pub fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
-        let block = codec::decode::<BLOCK_BYTES_MAX, Self>(bytes)?;
+        let block = codec::decode::<LARGE_BLOCK_BYTES_MAX, Self>(bytes)?;
         if block.header.version != Header::VERSION || Self::digest_of(&block.records) != block.header.records {
             return Err(CodecError::Malformed);
         }

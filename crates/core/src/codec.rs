@@ -30,18 +30,32 @@ pub enum CodecError {
     NotCanonical,
 }
 
+/// What most values fit into.
+const USUAL_BYTES: usize = 512;
+
 const fn config<const LIMIT: usize>() -> Configuration<LittleEndian, Fixint, Limit<LIMIT>> {
     bincode::config::standard().with_little_endian().with_fixed_int_encoding().with_limit::<LIMIT>()
 }
 
 /// Encodes `value`, or fails if the encoding exceeds `LIMIT` bytes.
 pub fn encode<const LIMIT: usize, T: Serialize>(value: &T) -> Result<Vec<u8>, CodecError> {
-    bincode::serde::encode_to_vec(value, config::<LIMIT>()).map_err(|_| CodecError::Malformed).and_then(|bytes| {
-        if bytes.len() > LIMIT {
-            return Err(CodecError::TooLong { found: bytes.len(), limit: LIMIT });
-        }
-        Ok(bytes)
-    })
+    let mut bytes = Vec::with_capacity(LIMIT.min(USUAL_BYTES));
+    append::<LIMIT, T>(value, &mut bytes).map(|()| bytes)
+}
+
+/// The same behind what `bytes` hold already.
+pub fn append<const LIMIT: usize, T: Serialize>(value: &T, bytes: &mut Vec<u8>) -> Result<(), CodecError> {
+    let found =
+        bincode::serde::encode_into_std_write(value, bytes, config::<LIMIT>()).map_err(|_| CodecError::Malformed)?;
+    if LIMIT < found { Err(CodecError::TooLong { found, limit: LIMIT }) } else { Ok(()) }
+}
+
+/// Whether `decode` takes the encoding of `value`.
+pub fn reads_back<const LIMIT: usize, T: Serialize + DeserializeOwned + PartialEq>(value: &T) -> bool {
+    let Ok(bytes) = encode::<LIMIT, T>(value) else { return false };
+    // The same value need not be encoded again to know that it gives the same bytes.
+    let read = bincode::serde::decode_from_slice::<T, _>(&bytes, config::<LIMIT>());
+    read.is_ok_and(|(read, length)| length == bytes.len() && read == *value) || decode::<LIMIT, T>(&bytes).is_ok()
 }
 
 /// Decodes a value from exactly `bytes`, of which there may be `LIMIT` at most.

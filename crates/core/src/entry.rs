@@ -3,6 +3,8 @@
 //! An entry of the log is the genesis line, a record file followed by its
 //! outcome line, or a seal line that closes a block.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 use serde_json::Value;
 use thiserror::Error;
@@ -93,32 +95,12 @@ pub struct Outcome {
 impl Outcome {
     /// Writes the outcome line, with its line feed.
     pub fn to_line(&self) -> Result<Vec<u8>, JsonError> {
-        // Every validator writes one for every record, so no tree is built: the fields stand here in canonical order.
-        let mut line = String::with_capacity(json::USUAL_BYTES);
-        line.push_str(r#"{"findings":["#);
-        for (index, finding) in self.findings.iter().enumerate() {
-            line.push_str(if index == 0 { r#"{"clause":"# } else { r#",{"clause":"# });
-            json::write_text(&finding.clause, &mut line)?;
-            line.push_str(r#","facts":"#);
-            json::write_object(&finding.facts, json::DEPTH_MAX - 3, &mut line)?;
-            line.extend([r#","result":""#, finding.result.as_str(), r#"","rule":"#]);
-            json::write_text(&finding.rule, &mut line)?;
-            line.push('}');
+        let mut line = OutcomeWriter::default();
+        for FindingLine { rule, clause, result, facts } in &self.findings {
+            let facts: BTreeMap<&str, &Value> = facts.iter().map(|(name, fact)| (name.as_str(), fact)).collect();
+            line.finding((rule, clause), *result, facts.into_iter())?;
         }
-        line.push_str(r#"],"height":"#);
-        json::write_value(&self.height.as_u64().into(), 0, &mut line)?;
-        line.push_str(r#","kind":"outcome""#);
-        if let Some(number) = &self.number {
-            line.push_str(r#","number":"#);
-            json::write_text(number, &mut line)?;
-        }
-        line.push_str(r#","subjects":["#);
-        for (index, subject) in self.subjects.iter().enumerate() {
-            line.push_str(if index == 0 { "" } else { "," });
-            json::write_text(subject.as_str(), &mut line)?;
-        }
-        line.extend([r#"],"time":""#, &self.time.to_string(), r#"","v":1}"#, "\n"]);
-        Ok(line.into_bytes())
+        line.finish((self.height, self.time), self.number.as_deref(), &self.subjects)
     }
 
     /// Reads an outcome line.
@@ -140,6 +122,15 @@ impl Outcome {
         Ok(outcome)
     }
 
+    /// The names of the subjects in an outcome line that the ledger has written, without reading the rest.
+    ///
+    /// Only the time and the version follow them there, and no name holds a bracket, a quote or a comma.
+    pub fn subjects_in(line: &[u8]) -> Option<impl Iterator<Item = &str>> {
+        let (before, rest) = line.split_at_checked(memchr::memrchr(b'[', line)?)?;
+        let (list, _) = str::from_utf8(rest).ok()?.strip_prefix('[')?.split_once(r#"],"time":""#)?;
+        before.ends_with(br#","subjects":"#).then(|| list.split_terminator(',').map(|name| name.trim_matches('"')))
+    }
+
     /// The subjects alone of an outcome line that is known to be well-formed.
     pub fn subjects_of(line: &[u8]) -> Result<Vec<Subject>, EntryError> {
         #[derive(Deserialize)]
@@ -149,6 +140,62 @@ impl Outcome {
         let wrong = || EntryError::Field("subjects".into());
         let Subjects { subjects } = serde_json::from_slice(line).map_err(|_| wrong())?;
         subjects.iter().map(|subject| Subject::parse(subject).ok_or_else(wrong)).collect()
+    }
+}
+
+/// An outcome line in the making. Every validator writes one for every record, so no tree is built for it: the
+/// fields stand here in canonical order.
+pub struct OutcomeWriter(String);
+
+impl Default for OutcomeWriter {
+    fn default() -> Self {
+        let mut line = String::with_capacity(json::USUAL_BYTES);
+        line.push_str(r#"{"findings":["#);
+        Self(line)
+    }
+}
+
+impl OutcomeWriter {
+    /// Writes the next finding, whose facts come in the order of their names, each once.
+    pub fn finding<'a>(
+        &mut self,
+        (rule, clause): (&str, &str),
+        result: Finding,
+        facts: impl Iterator<Item = (&'a str, &'a Value)>,
+    ) -> Result<(), JsonError> {
+        let Self(line) = self;
+        line.push_str(if line.ends_with('[') { r#"{"clause":"# } else { r#",{"clause":"# });
+        json::write_text(clause, line)?;
+        line.push_str(r#","facts":"#);
+        json::write_members(facts, json::DEPTH_MAX - 3, line)?;
+        line.extend([r#","result":""#, result.as_str(), r#"","rule":"#]);
+        json::write_text(rule, line)?;
+        line.push('}');
+        Ok(())
+    }
+
+    /// Writes the rest; the line, with its line feed.
+    pub fn finish(
+        self,
+        (height, time): (Height, Moment),
+        number: Option<&str>,
+        subjects: &[Subject],
+    ) -> Result<Vec<u8>, JsonError> {
+        let Self(mut line) = self;
+        line.push_str(r#"],"height":"#);
+        json::write_value(&height.as_u64().into(), 0, &mut line)?;
+        line.push_str(r#","kind":"outcome""#);
+        if let Some(number) = number {
+            line.push_str(r#","number":"#);
+            json::write_text(number, &mut line)?;
+        }
+        line.push_str(r#","subjects":["#);
+        for (index, subject) in subjects.iter().enumerate() {
+            line.push_str(if index == 0 { "" } else { "," });
+            json::write_text(subject.as_str(), &mut line)?;
+        }
+        line.extend([r#"],"time":""#, &time.to_string(), r#"","v":1}"#, "\n"]);
+        Ok(line.into_bytes())
     }
 }
 
@@ -346,6 +393,7 @@ mod tests {
         };
         let line = outcome.to_line().unwrap();
         assert_eq!(Outcome::subjects_of(&line), Ok(outcome.subjects.clone()));
+        assert!(Outcome::subjects_in(&line).unwrap().eq(outcome.subjects.iter().map(Subject::as_str)));
         assert_eq!(Outcome::from_line(&line), Ok(outcome));
         let other = String::from_utf8(line).unwrap().replace("broken", "fine");
         assert_eq!(Outcome::from_line(other.as_bytes()), Err(EntryError::Field("findings".into())));

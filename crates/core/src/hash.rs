@@ -50,9 +50,16 @@ impl Digest {
 
     /// Reads 64 lower-case hexadecimal digits.
     pub fn from_hex(text: &str) -> Option<Self> {
+        let digits: &[u8; 64] = text.as_bytes().try_into().ok()?;
+        // Without a branch for each digit: they are random, so the processor would guess every third one wrong.
+        let is_hex =
+            digits.iter().fold(true, |all, digit| all & (digit.is_ascii_digit() | matches!(digit, b'a'..=b'f')));
+        let value = |digit: u8| (digit & 0xf).wrapping_add((digit >> 6).wrapping_mul(9));
         let mut bytes = [0; 32];
-        hex::decode_to_slice(text, &mut bytes).ok()?;
-        (!text.bytes().any(|digit| digit.is_ascii_uppercase())).then_some(Self(bytes))
+        for (byte, [high, low]) in bytes.iter_mut().zip(digits.as_chunks().0) {
+            *byte = value(*high) << 4 | value(*low);
+        }
+        is_hex.then_some(Self(bytes))
     }
 
     /// Reads `sha256:` followed by 64 lower-case hexadecimal digits.

@@ -4,6 +4,8 @@
 //! and text is in Normalization Form C of assigned characters by one pinned
 //! Unicode table. A line is read only if writing it gives the same bytes.
 
+use std::{collections::BTreeMap, fmt::Write as _};
+
 use serde_json::{Map, Value};
 use thiserror::Error;
 use unicode_general_category::{GeneralCategory, get_general_category};
@@ -19,7 +21,7 @@ pub const DEPTH_MAX: usize = 16;
 pub const INTEGER_END: u64 = 1 << 53;
 
 /// What most lines fit into.
-pub(crate) const USUAL_BYTES: usize = 1_024;
+pub(crate) const USUAL_BYTES: usize = 2_048;
 
 /// Why bytes are not a canonical JSON line.
 #[derive(Clone, Debug, Eq, Error, PartialEq)]
@@ -98,8 +100,7 @@ pub(crate) fn write_value(value: &Value, depth: usize, out: &mut String) -> Resu
         }
         Value::Number(number) => {
             let integer = number.as_u64().filter(|integer| *integer < INTEGER_END).ok_or(JsonError::Number)?;
-            out.push_str(&integer.to_string());
-            Ok(())
+            write!(out, "{integer}").map_err(|_| JsonError::Number)
         }
         Value::String(text) => write_text(text, out),
         Value::Array(items) => write_array(items, depth, out),
@@ -121,12 +122,25 @@ fn write_array(items: &[Value], depth: usize, out: &mut String) -> Result<(), Js
 }
 
 pub(crate) fn write_object(object: &Object, depth: usize, out: &mut String) -> Result<(), JsonError> {
+    let members = object.iter().map(|(key, value)| (key.as_str(), value));
+    // Another crate may have had maps keep the order in which they were filled.
+    if object.keys().is_sorted() {
+        return write_members(members, depth, out);
+    }
+    write_members(members.collect::<BTreeMap<_, _>>().into_iter(), depth, out)
+}
+
+/// Writes an object of members that come in the order of their keys.
+///
+/// The keys are ASCII, so the order of bytes is the order of UTF-16 units.
+pub(crate) fn write_members<'a>(
+    members: impl Iterator<Item = (&'a str, &'a Value)>,
+    depth: usize,
+    out: &mut String,
+) -> Result<(), JsonError> {
     let depth = depth.checked_sub(1).ok_or(JsonError::Depth)?;
-    // The keys are ASCII, so the order of bytes is the order of UTF-16 units.
-    let mut members: Vec<_> = object.iter().collect();
-    members.sort_by(|left, right| left.0.cmp(right.0));
     out.push('{');
-    for (index, (key, value)) in members.into_iter().enumerate() {
+    for (index, (key, value)) in members.enumerate() {
         if index > 0 {
             out.push(',');
         }

@@ -244,7 +244,7 @@ pub fn leaf_hash(entry: &[u8]) -> Digest {
 }
 
 /// The hash of two subtrees: of a one byte and their hashes.
-fn node_hash(left: &Digest, right: &Digest) -> Digest {
+pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
     Digest::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
 }
 

@@ -218,6 +218,7 @@ impl Record {
 #[derive(Clone, Debug, PartialEq)]
 pub struct RecordFile {
     id: Digest,
+    digest: Digest,
     record: Record,
     bytes: Vec<u8>,
     line_bytes: usize,
@@ -249,7 +250,14 @@ impl RecordFile {
         if signatures.len() != record.signers.len() {
             return Err(RecordError::SignatureCount { found: signatures.len(), expected: record.signers.len() });
         }
-        Ok(Self { id: Digest::of(line), record, bytes: bytes.to_vec(), line_bytes, signatures })
+        Ok(Self {
+            id: Digest::of(line),
+            digest: Digest::of(bytes),
+            record,
+            bytes: bytes.to_vec(),
+            line_bytes,
+            signatures,
+        })
     }
 
     /// Puts a line and armoured signatures, in the order of its signers, into a file.
@@ -270,6 +278,11 @@ impl RecordFile {
     /// The record's id: SHA-256 of its line.
     pub const fn id(&self) -> Digest {
         self.id
+    }
+
+    /// The SHA-256 of the whole file, by which a block's header names it.
+    pub const fn digest(&self) -> Digest {
+        self.digest
     }
 
     /// What the line says.
@@ -325,8 +338,10 @@ pub fn id_of(file: &[u8]) -> Digest {
 ///
 /// Its first line is canonical JSON, so `type` and `v` are the last fields.
 pub fn type_of(file: &[u8]) -> Option<&str> {
-    let (fields, _) = str::from_utf8(line_of(file)).ok()?.rsplit_once("\",\"v\":")?;
-    Some(fields.rsplit_once("\"type\":\"")?.1)
+    let line = line_of(file);
+    let fields = line.get(..memchr::memmem::rfind(line, br#"","v":"#)?)?;
+    let from = memchr::memmem::rfind(fields, br#""type":""#)?;
+    str::from_utf8(fields.get(from..)?).ok()?.strip_prefix(r#""type":""#)
 }
 
 struct Fields(Object);

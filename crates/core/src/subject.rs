@@ -19,11 +19,13 @@ impl Subject {
 
     /// Reads a subject's name.
     pub fn parse(text: &str) -> Option<Self> {
-        let is_part = |part: &str| {
-            !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'))
+        let is_part = |part: &[u8]| {
+            !part.is_empty() && part.iter().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'))
         };
-        let is_subject =
-            text.len() <= Self::BYTES_MAX && text.split('/').count() <= Self::PARTS_MAX && text.split('/').all(is_part);
+        let mut parts = text.as_bytes().split(|byte| *byte == b'/');
+        let is_subject = text.len() <= Self::BYTES_MAX
+            && parts.by_ref().take(Self::PARTS_MAX).all(is_part)
+            && parts.next().is_none();
         is_subject.then(|| Self(text.to_owned()))
     }
 
