@@ -384,7 +384,9 @@ impl Handler<'_, '_> {
         if !signer.has_signed(vote.height, vote.round, Kind::Vote(vote.step)) {
             self.fresh.push((vote.round, Kind::Vote(vote.step)));
         }
-        Some(signer.vote(vote)?.signature)
+        let vote = signer.vote(vote)?;
+        self.signing.signatures.add_own(&vote);
+        Some(vote.signature)
     }
 
     fn sign_proposal(&mut self, proposal: &EngineProposal) -> Option<Signature> {

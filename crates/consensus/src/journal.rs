@@ -14,8 +14,6 @@
 //! that depends on it was sent. But if a later frame shows that it had been
 //! synced, the file is damaged, and a node that went on could contradict itself.
 
-use std::sync::Arc;
-
 use plenary_core::{CodecError, Digest, Height, TreeHead, ValidatorKey, codec};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -326,16 +324,17 @@ impl Entry {
     const WITHHELD: u8 = 5;
 
     fn encode(&self) -> Result<Vec<u8>, CodecError> {
-        let (kind, body) = match self {
-            Self::Vote(vote) => (Self::VOTE, wire::encode(&Message::Vote(vote.clone()))?),
-            Self::Proposal(proposal) => (Self::PROPOSAL, encode_proposal(proposal)?),
-            Self::Polka(votes) => (Self::POLKA, wire::encode(&Message::Bundle(votes.clone()))?),
+        let (kind, message) = match self {
+            Self::Vote(vote) => (Self::VOTE, Message::Vote(vote.clone())),
+            Self::Proposal(proposal) => (Self::PROPOSAL, Message::Proposal(proposal.clone())),
+            Self::Polka(votes) => (Self::POLKA, Message::Bundle(votes.clone())),
+            Self::Withheld(proposal) => (Self::WITHHELD, Message::Proposal(proposal.clone())),
             Self::Timeout { round, kind } => {
-                (Self::TIMEOUT, codec::encode::<16, (Round, TimeoutKind)>(&(*round, *kind))?)
+                return Ok([vec![Self::TIMEOUT], codec::encode::<16, (Round, TimeoutKind)>(&(*round, *kind))?].concat());
             }
-            Self::Withheld(proposal) => (Self::WITHHELD, encode_proposal(proposal)?),
         };
-        Ok([&[kind], body.as_slice()].concat())
+        let mut bytes = vec![kind];
+        wire::append(&message, &mut bytes).map(|()| bytes)
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
@@ -360,11 +359,6 @@ impl Entry {
             ) => Err(CodecError::Malformed),
         }
     }
-}
-
-fn encode_proposal(proposal: &Proposal) -> Result<Vec<u8>, CodecError> {
-    let Proposal { head, block } = proposal;
-    wire::encode(&Message::Proposal(Proposal { head: head.clone(), block: Arc::clone(block) }))
 }
 
 fn aligned(length: usize) -> usize {

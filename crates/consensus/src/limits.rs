@@ -1,6 +1,6 @@
 //! The limits of the replica, each with its reason.
 
-use plenary_core::{block::BLOCK_BYTES_MAX, policy::VALIDATORS_MAX};
+use plenary_core::{block::LARGE_BLOCK_BYTES_MAX, policy::VALIDATORS_MAX};
 
 /// How many rounds ahead of its own a replica hands votes to the engine, which drops those beyond.
 /// Beyond that, it skips rounds only once more than a third of the validators have reached a later one.
@@ -32,7 +32,7 @@ pub const SIGNATURE_CACHE_MAX: usize = 6_300;
 pub const VOTE_BYTES_MAX: usize = 256;
 
 /// The largest encoded proposal: a block and what is signed about it.
-pub const PROPOSAL_BYTES_MAX: usize = BLOCK_BYTES_MAX + 512;
+pub const PROPOSAL_BYTES_MAX: usize = LARGE_BLOCK_BYTES_MAX + 512;
 
 /// Votes in one bundle: two steps of every validator.
 pub const BUNDLE_VOTES_MAX: usize = 2 * VALIDATORS_MAX;

@@ -30,6 +30,11 @@ impl SignatureCache {
         self.check(&vote.author, &vote.signed_bytes(&self.ledger), vote.signature)
     }
 
+    /// Remembers a vote that was signed here, which the engine meets again in the certificate.
+    pub(crate) fn add_own(&mut self, vote: &Vote) {
+        self.add(vote.signature, said(&vote.author, &vote.signed_bytes(&self.ledger)));
+    }
+
     /// Whether the proposal's signature is its author's.
     pub(crate) fn verify_proposal(&mut self, head: &ProposalHead) -> bool {
         self.check(&head.author, &head.signed_bytes(&self.ledger), head.signature)
@@ -51,19 +56,28 @@ impl SignatureCache {
     }
 
     fn check(&mut self, author: &ValidatorKey, bytes: &[u8], signature: Signature) -> bool {
-        let said = Digest::of_parts(&[author.as_bytes(), bytes]);
+        let said = said(author, bytes);
         if self.recent.get(&signature).or_else(|| self.older.get(&signature)) == Some(&said) {
             return true;
         }
         let valid = author.verify(bytes, signature.as_bytes());
         if valid {
-            if self.recent.len() >= SIGNATURE_CACHE_MAX {
-                self.age();
-            }
-            self.recent.insert(signature, said);
+            self.add(signature, said);
         }
         valid
     }
+
+    fn add(&mut self, signature: Signature, said: Digest) {
+        if self.recent.len() >= SIGNATURE_CACHE_MAX {
+            self.age();
+        }
+        self.recent.insert(signature, said);
+    }
+}
+
+/// What a signature is good for.
+fn said(author: &ValidatorKey, bytes: &[u8]) -> Digest {
+    Digest::of_parts(&[author.as_bytes(), bytes])
 }
 
 #[cfg(test)]

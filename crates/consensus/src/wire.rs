@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use plenary_core::{Block, CodecError, codec};
+use plenary_core::{Block, CodecError, block::LARGE_BLOCK_BYTES_MAX, codec};
 
 use crate::{
     limits::{BUNDLE_BYTES_MAX, BUNDLE_VOTES_MAX, DOUBLE_SIGN_BYTES_MAX, PROPOSAL_BYTES_MAX, VOTE_BYTES_MAX},
@@ -21,8 +21,14 @@ const DOUBLE_SIGN_RESPONSE: u8 = 6;
 
 /// The bytes of `message`.
 pub fn encode(message: &Message) -> Result<Vec<u8>, CodecError> {
+    let mut bytes = Vec::new();
+    append(message, &mut bytes).map(|()| bytes)
+}
+
+/// The same behind what `bytes` hold already, so that a block is copied once.
+pub(crate) fn append(message: &Message, bytes: &mut Vec<u8>) -> Result<(), CodecError> {
     let (kind, body) = match message {
-        Message::Proposal(proposal) => (PROPOSAL, encode_proposal(proposal)?),
+        Message::Proposal(proposal) => return append_proposal(proposal, bytes),
         Message::Vote(vote) => (VOTE, codec::encode::<VOTE_BYTES_MAX, Vote>(vote)?),
         Message::Bundle(votes) => (BUNDLE, codec::encode::<BUNDLE_BYTES_MAX, Vec<Vote>>(votes)?),
         Message::Commit(certificate) => (COMMIT, certificate.encode()?),
@@ -33,7 +39,9 @@ pub fn encode(message: &Message) -> Result<Vec<u8>, CodecError> {
             (DOUBLE_SIGN_RESPONSE, codec::encode::<DOUBLE_SIGN_BYTES_MAX, DoubleSignResponse>(response)?)
         }
     };
-    Ok([&[kind], body.as_slice()].concat())
+    bytes.push(kind);
+    bytes.extend(body);
+    Ok(())
 }
 
 /// Decodes a message, and refuses one that contradicts itself. Signatures are not checked here.
@@ -54,10 +62,12 @@ pub fn decode(bytes: &[u8]) -> Result<Message, CodecError> {
     }
 }
 
-fn encode_proposal(proposal: &Proposal) -> Result<Vec<u8>, CodecError> {
+fn append_proposal(proposal: &Proposal, bytes: &mut Vec<u8>) -> Result<(), CodecError> {
     let head = codec::encode::<VOTE_BYTES_MAX, ProposalHead>(&proposal.head)?;
     let length = u16::try_from(head.len()).map_err(|_| CodecError::Malformed)?;
-    Ok([length.to_le_bytes().as_slice(), &head, &proposal.block.encode()?].concat())
+    bytes.extend([&[PROPOSAL], length.to_le_bytes().as_slice(), &head].concat());
+    bytes.reserve(proposal.block.encoded_len());
+    codec::append::<LARGE_BLOCK_BYTES_MAX, Block>(&proposal.block, bytes)
 }
 
 fn decode_proposal(body: &[u8]) -> Result<Proposal, CodecError> {
@@ -68,13 +78,8 @@ fn decode_proposal(body: &[u8]) -> Result<Proposal, CodecError> {
     let length = usize::from(u16::from_le_bytes(*length));
     let (head, block) = body.split_at_checked(length).ok_or(CodecError::Malformed)?;
     let head = codec::decode::<VOTE_BYTES_MAX, ProposalHead>(head)?;
-    let block = Block::decode(block)?;
-    let names_block = head.block == block.id() && head.height == block.header.height;
-    let looks_back = head.valid_round.is_none_or(|valid_round| valid_round < head.round);
-    if !names_block || !looks_back {
-        return Err(CodecError::Malformed);
-    }
-    Ok(Proposal { head, block: Arc::new(block) })
+    let block = Arc::new(Block::decode(block)?);
+    Some(Proposal { head, block }).filter(Proposal::is_coherent).ok_or(CodecError::Malformed)
 }
 
 fn decode_bundle(body: &[u8]) -> Result<Vec<Vote>, CodecError> {

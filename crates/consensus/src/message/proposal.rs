@@ -63,6 +63,15 @@ pub struct Proposal {
     pub block: Arc<Block>,
 }
 
+impl Proposal {
+    /// Whether the head is about this block, and names no later round as an earlier one.
+    pub fn is_coherent(&self) -> bool {
+        let Self { head, block } = self;
+        let names_block = head.block == block.id() && head.height == block.header.height;
+        names_block && head.valid_round.is_none_or(|valid_round| valid_round < head.round)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
