@@ -1,16 +1,19 @@
 //! A record being applied: what it reads, what it changes, and what the rules find.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use plenary_core::{
-    Date, Digest, Finding, FindingLine, MemberKey, Moment, Name, Object, Outcome, Record, RecordEntry, RecordFile,
-    Subject,
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
 };
+
+use plenary_core::{Date, Digest, Finding, MemberKey, Moment, Name, Outcome, Record, RecordFile, Subject};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::{
-    act::context::{Applied, Context},
+    act::{
+        context::{Context, ReadEntry},
+        judgement::{Found, Judgement},
+    },
     record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, misstated},
     rules::{self, citation::Citations, rule::Rule},
     state::{Annex, Contribution, Group, Noun, Parameters, Participant, Ruleset, Standing, SubjectState},
@@ -20,6 +23,10 @@ use crate::{
 pub(crate) mod clock;
 pub mod context;
 pub(crate) mod definition;
+pub(crate) mod judgement;
+
+/// What few records have more of.
+const USUAL_FINDINGS: usize = 8;
 
 /// Finds a type of record by its word.
 ///
@@ -44,10 +51,10 @@ impl<R: Into<Refusal>> From<R> for Stop {
 /// What a record can see of the ledger before it.
 pub(crate) trait Source {
     /// The state of a subject.
-    fn state(&mut self, subject: &Subject) -> Result<Option<SubjectState>, Stop>;
+    fn state(&mut self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Stop>;
 
     /// The entry of a record that was taken.
-    fn entry(&mut self, record: &Digest) -> Result<Option<Vec<u8>>, Stop>;
+    fn entry(&mut self, record: &Digest) -> Result<Option<Arc<ReadEntry>>, Stop>;
 
     /// How many entries a subject's chain has.
     fn chain_length(&mut self, subject: &Subject) -> Result<u64, Stop>;
@@ -101,9 +108,10 @@ pub(crate) struct Act<'a> {
     group: Option<Group>,
     /// Where the clauses of its findings come from.
     pub(crate) citations: Citations,
-    known: BTreeMap<Subject, Option<SubjectState>>,
+    /// What was read, with what the record has changed so far.
+    known: BTreeMap<Subject, Option<Arc<SubjectState>>>,
     changed: BTreeSet<Subject>,
-    findings: Vec<FindingLine>,
+    findings: Vec<Found>,
     number: Option<String>,
 }
 
@@ -140,27 +148,15 @@ impl<'a> Act<'a> {
             citations: if context.edition == Edition::One { Citations::First } else { Citations::Ledger },
             known: BTreeMap::new(),
             changed: BTreeSet::new(),
-            findings: Vec::new(),
+            findings: Vec::with_capacity(USUAL_FINDINGS),
             number: None,
         })
     }
 
     /// What the record does, once every rule has been asked.
-    pub(crate) fn finish(self) -> Applied {
-        let reads = self.known.keys().cloned().collect();
-        let mut changes = Vec::with_capacity(self.changed.len());
-        for (subject, state) in self.known {
-            if let (true, Some(state)) = (self.changed.contains(&subject), state) {
-                changes.push((subject, state));
-            }
-        }
-        Applied {
-            number: self.number,
-            findings: self.findings,
-            subjects: self.changed.into_iter().collect(),
-            changes,
-            reads,
-        }
+    pub(crate) fn finish(self) -> Judgement {
+        let Self { number, findings, changed, known, .. } = self;
+        Judgement { number, findings, subjects: changed.into_iter().collect(), states: known }
     }
 
     pub(crate) const fn record(&self) -> &'a Record {
@@ -250,7 +246,7 @@ impl<'a> Act<'a> {
 
     /// A subject of the record's group.
     pub(crate) fn subject(&self, path: &str) -> Result<Subject, Stop> {
-        let text = format!("{}/{path}", self.group_name()?);
+        let text = [self.group_name()?.as_str(), "/", path].concat();
         Subject::parse(&text).ok_or_else(|| self.no_subject(text))
     }
 
@@ -260,15 +256,15 @@ impl<'a> Act<'a> {
     }
 
     pub(crate) fn participant_subject(&self, pid: &Pid) -> Result<Subject, Stop> {
-        self.subject(&format!("participant/{pid}"))
+        self.subject(&["participant/", pid.as_name().as_str()].concat())
     }
 
     pub(crate) fn meeting_subject(&self, meeting: &Label) -> Result<Subject, Stop> {
-        self.subject(&format!("meeting/{meeting}"))
+        self.subject(&["meeting/", meeting.as_str()].concat())
     }
 
     pub(crate) fn contribution_subject(&self, number: &Number) -> Result<Subject, Stop> {
-        self.subject(&format!("contribution/{number}"))
+        self.subject(&["contribution/", number.as_str()].concat())
     }
 
     pub(crate) fn reservation_subject(&self, number: &Number) -> Result<Subject, Stop> {
@@ -339,7 +335,7 @@ impl<'a> Act<'a> {
             let state = self.source.state(subject)?;
             self.known.insert(subject.clone(), state);
         }
-        Ok(self.known.get(subject).and_then(Option::as_ref))
+        Ok(self.known.get(subject).and_then(Option::as_deref))
     }
 
     /// The state of `subject`, which must be recorded.
@@ -426,25 +422,26 @@ impl<'a> Act<'a> {
     /// The same for a state of any kind.
     pub(crate) fn put_state(&mut self, subject: Subject, state: SubjectState) {
         self.changed.insert(subject.clone());
-        self.known.insert(subject, Some(state));
+        self.known.insert(subject, Some(Arc::new(state)));
     }
 
     /// The record `id`, which stands in the chain of `subject`.
     pub(crate) fn taken(&mut self, id: &Digest, subject: &Subject) -> Result<Taken, Stop> {
+        let ReadEntry { file, outcome } = Arc::unwrap_or_clone(self.entry(id, subject)?);
+        Ok(Taken { record_type: (self.types)(&file.record().record_type), file, outcome })
+    }
+
+    /// The same without a copy.
+    pub(crate) fn entry(&mut self, id: &Digest, subject: &Subject) -> Result<Arc<ReadEntry>, Stop> {
         // A dossier of this record holds that chain, and so the entry.
-        self.state(subject)?;
-        let entry = self.source.entry(id)?.unwrap_or_default();
-        let taken = RecordEntry::split(&entry).and_then(|parts| {
-            let (file, outcome) = (RecordFile::parse(parts.file).ok()?, Outcome::from_line(parts.outcome).ok()?);
-            let record_type = (self.types)(&file.record().record_type);
-            Some(Taken { record_type, file, outcome }).filter(|taken| taken.outcome.subjects.contains(subject))
-        });
-        taken.ok_or_else(|| RecordRefusal::NotInChain { record: *id, subject: subject.clone() }.into())
+        self.know(subject)?;
+        let entry = self.source.entry(id)?.filter(|entry| entry.outcome.subjects.contains(subject));
+        entry.ok_or_else(|| RecordRefusal::NotInChain { record: *id, subject: subject.clone() }.into())
     }
 
     /// How many records stand in the chain of `subject`, without this one.
     pub(crate) fn chain_length(&mut self, subject: &Subject) -> Result<u64, Stop> {
-        self.state(subject)?;
+        self.know(subject)?;
         self.source.chain_length(subject)
     }
 
@@ -452,20 +449,21 @@ impl<'a> Act<'a> {
         self.number = Some(number.to_owned());
     }
 
-    pub(crate) fn find<const N: usize>(&mut self, rule: &'static Rule, result: Finding, facts: [(&str, Value); N]) {
-        let facts: Object = facts.into_iter().map(|(name, fact)| (name.to_owned(), fact)).collect();
-        self.findings.push(FindingLine {
-            rule: rule.id.to_owned(),
-            clause: self.citations.cite(rule).0,
-            result,
-            facts,
-        });
+    pub(crate) fn find<const N: usize>(
+        &mut self,
+        rule: &'static Rule,
+        result: Finding,
+        facts: [(&'static str, Value); N],
+    ) {
+        let mut found = Found::new(rule, self.citations.cite(rule).0, result);
+        facts.into_iter().for_each(|(name, fact)| found.add(name, fact));
+        self.findings.push(found);
     }
 
     /// Adds a fact to the last finding.
-    pub(crate) fn add_fact(&mut self, name: &str, fact: Value) {
-        if let Some(finding) = self.findings.last_mut() {
-            finding.facts.insert(name.to_owned(), fact);
+    pub(crate) fn add_fact(&mut self, name: &'static str, fact: Value) {
+        if let Some(found) = self.findings.last_mut() {
+            found.add(name, fact);
         }
     }
 }

@@ -1,13 +1,16 @@
 //! Applies one record to the state before it.
 
+use std::sync::Arc;
+
 use plenary_core::{Digest, Finding, Record, RecordFile, Subject};
 use thiserror::Error;
 
 use crate::{
     act::{
         Act, Signed, Source, Stop,
-        context::{Applied, Context},
+        context::{Applied, Context, ReadEntry},
         definition::Apply,
+        judgement::Judgement,
     },
     group::{annex, ending, offsets},
     meeting::lifetime,
@@ -26,10 +29,20 @@ pub trait View {
     /// The state of `subject`, if it was ever recorded.
     fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Self::Error>;
 
+    /// The same without a copy, from a view that many records read.
+    fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Self::Error> {
+        Ok(self.state(subject)?.map(Arc::new))
+    }
+
     /// The entry of the log that holds the record with this id, if it was taken.
     ///
     /// It is asked for records in the chain of a subject that is read as well.
     fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Self::Error>;
+
+    /// The same entry read, which a view that many records read does once.
+    fn shared_entry(&self, record: &Digest) -> Result<Option<Arc<ReadEntry>>, Self::Error> {
+        Ok(self.entry(record)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new))
+    }
 
     /// How many entries the chain of `subject` has; none if it was never recorded.
     fn chain_length(&self, subject: &Subject) -> Result<u64, Self::Error>;
@@ -51,12 +64,12 @@ impl<V: View> Viewed<'_, V> {
 }
 
 impl<V: View> Source for Viewed<'_, V> {
-    fn state(&mut self, subject: &Subject) -> Result<Option<SubjectState>, Stop> {
-        self.note(self.view.state(subject))
+    fn state(&mut self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Stop> {
+        self.note(self.view.shared_state(subject))
     }
 
-    fn entry(&mut self, record: &Digest) -> Result<Option<Vec<u8>>, Stop> {
-        self.note(self.view.entry(record))
+    fn entry(&mut self, record: &Digest) -> Result<Option<Arc<ReadEntry>>, Stop> {
+        self.note(self.view.shared_entry(record))
     }
 
     fn chain_length(&mut self, subject: &Subject) -> Result<u64, Stop> {
@@ -77,6 +90,15 @@ pub enum ApplyError<E> {
 
 /// Applies the record in `file`, whose signatures have been verified, to the state in `view`.
 pub fn apply<V: View>(file: &RecordFile, context: &Context, view: &V) -> Result<Applied, ApplyError<V::Error>> {
+    apply_in_block(file, context, view).map(Judgement::into_applied)
+}
+
+/// The same for a block.
+pub(crate) fn apply_in_block<V: View>(
+    file: &RecordFile,
+    context: &Context,
+    view: &V,
+) -> Result<Judgement, ApplyError<V::Error>> {
     let keys = file.signatures().iter().map(|signature| signature.key().to_string()).collect();
     apply_signed(Signed { record: file.record(), id: file.id(), keys }, context, view)
 }
@@ -85,7 +107,7 @@ pub(crate) fn apply_signed<V: View>(
     signed: Signed<'_>,
     context: &Context,
     view: &V,
-) -> Result<Applied, ApplyError<V::Error>> {
+) -> Result<Judgement, ApplyError<V::Error>> {
     let mut viewed = Viewed { view, failure: None };
     let result = run(signed, context, &mut viewed);
     match (result, viewed.failure) {
@@ -96,7 +118,7 @@ pub(crate) fn apply_signed<V: View>(
     }
 }
 
-fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source + 'a)) -> Result<Applied, Stop> {
+fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source + 'a)) -> Result<Judgement, Stop> {
     let record = signed.record;
     if record.ledger != context.ledger {
         return Err(RecordRefusal::WrongLedger { found: record.ledger, expected: context.ledger }.into());

@@ -10,11 +10,12 @@ pub mod genesis;
 pub mod memory;
 mod trial;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use plenary_core::{
     Block, BlockId, Chain, Clock, Continuation, Digest, EntryError, Genesis, Header, Height, Moment, Nodes,
-    Predecessor, Subject, TreeHead, TreeNodes, ValidatorKey, VerifiedRecord, block::BLOCK_BYTES_MAX,
+    Predecessor, Subject, TreeHead, TreeNodes, ValidatorKey, VerifiedRecord,
+    block::{BLOCK_BYTES_MAX, LARGE_BLOCK_BYTES_MAX},
 };
 use thiserror::Error;
 
@@ -235,6 +236,14 @@ pub enum BlockRefusal {
         /// The parent's time.
         parent: Moment,
     },
+    /// The block is larger than the edition of the rules allows.
+    #[error("the block has {found} bytes; {limit} are allowed")]
+    TooLong {
+        /// Its encoded length.
+        found: usize,
+        /// The limit.
+        limit: usize,
+    },
     /// The block is empty and none is due.
     #[error("the block is empty, and no heartbeat is due")]
     Empty,
@@ -293,6 +302,18 @@ pub fn activations<B: Base>(base: &B) -> Result<Option<Activations>, ExecuteErro
     Ok(base.state(&subject).map_err(ExecuteError::Base)?.and_then(Activations::take))
 }
 
+/// The most bytes that the next block may have if its time is `time`.
+pub fn block_bytes_max<B: Base>(ledger: &Ledger, base: &B, time: Moment) -> Result<usize, ExecuteError<B::Error>> {
+    Ok(bytes_max(ledger.context((base.head().height, time), activations(base)?.as_ref())?.edition))
+}
+
+const fn bytes_max(edition: Edition) -> usize {
+    match edition {
+        Edition::One => BLOCK_BYTES_MAX,
+        Edition::Two => LARGE_BLOCK_BYTES_MAX,
+    }
+}
+
 /// The genesis block: the genesis line and a seal.
 pub fn genesis(ledger: &Ledger) -> Result<Delta, ExecuteError<std::convert::Infallible>> {
     let genesis = ledger.founding();
@@ -310,8 +331,8 @@ pub fn genesis(ledger: &Ledger) -> Result<Delta, ExecuteError<std::convert::Infa
     let base = Nothing(before);
     let mut execution = Execution::open(&base);
     let states = genesis::genesis_states(genesis);
-    let subjects: Vec<Subject> = states.iter().map(|(subject, _)| subject.clone()).collect();
-    execution.append(ledger.first_entry().to_vec(), &subjects, states)?;
+    let states: Vec<_> = states.into_iter().map(|(subject, state)| (subject, Arc::new(state))).collect();
+    execution.append(ledger.first_entry().to_vec(), states.iter().map(|(subject, state)| (subject, state)))?;
     let delta = execution.close(before, None)?;
     let header = genesis_header(ledger, &delta.head).ok_or(ExecuteError::Unsound("there are no validators"))?;
     Ok(Delta { head: Head { block: header.id(), ..delta.head }, ..delta })
@@ -346,9 +367,9 @@ pub fn propose<B: Base>(
     };
     let mut execution = Execution::open(base);
     let context = ledger.context((height, time), activations(base)?.as_ref())?;
-    let mut records = Vec::new();
+    let mut files = Vec::new();
     // Room for the header and the lengths.
-    let mut room = BLOCK_BYTES_MAX.saturating_sub(1_024);
+    let mut room = bytes_max(context.edition).saturating_sub(1_024);
     for candidate in candidates {
         let bytes = candidate.file().bytes();
         let Some(left) = room.checked_sub(bytes.len().saturating_add(8)) else {
@@ -357,20 +378,21 @@ pub fn propose<B: Base>(
         match execution.take(candidate, &context)? {
             Ok(()) => {
                 room = left;
-                records.push(bytes.to_vec());
+                files.push(candidate.file());
             }
             Err(refusal) => refused.push((candidate.file().id(), refusal)),
         }
     }
-    if records.is_empty() && !heartbeat_is_due(ledger, parent.time, time) {
+    if files.is_empty() && !heartbeat_is_due(ledger, parent.time, time) {
         return Ok(Proposal { block: None, refused });
     }
     let validators = execution.validators()?;
     let epoch = validators.at(height);
     let name = epoch.seat_of(&proposer).map(|seat| seat.name.0.clone());
     let delta = execution.close(parent.above(height, time, epoch), name)?;
-    let header = header(ledger, &parent, &delta.head, proposer, Block::digest_of(&records));
-    let block = Block { header, records };
+    let digest = Block::digest_of_files(files.iter().map(|file| file.digest()));
+    let header = header(ledger, &parent, &delta.head, proposer, digest);
+    let block = Block { header, records: files.iter().map(|file| file.bytes().to_vec()).collect() };
     let head = Head { block: block.id(), ..delta.head };
     Ok(Proposal { block: Some((block, Delta { head, ..delta })), refused })
 }
@@ -389,6 +411,10 @@ pub fn execute<B: Base>(
     check_frame(ledger, &parent, block, records)?;
     let mut execution = Execution::open(base);
     let context = ledger.context((found.height, found.time), activations(base)?.as_ref())?;
+    let (bytes, limit) = (block.encoded_len(), bytes_max(context.edition));
+    if limit < bytes {
+        return Err(BlockRefusal::TooLong { found: bytes, limit }.into());
+    }
     for record in records {
         if let Err(refusal) = execution.take(record, &context)? {
             return Err(BlockRefusal::Record { id: record.file().id(), refusal }.into());
@@ -449,7 +475,7 @@ fn check_frame(ledger: &Ledger, parent: &Head, block: &Block, records: &[&Verifi
     }
     let same = block.records.len() == records.len()
         && block.records.iter().zip(records).all(|(bytes, record)| bytes == record.file().bytes());
-    if !same || Block::digest_of(&block.records) != header.records {
+    if !same || Block::digest_of_files(records.iter().map(|record| record.file().digest())) != header.records {
         return Err(BlockRefusal::Records);
     }
     let in_time = match ledger.genesis().clock {

@@ -254,7 +254,7 @@ fn find_days<const N: usize>(
     act: &mut Act<'_>,
     meeting: &Meeting,
     (rule, days, needed): (&'static Rule, i64, u32),
-    facts: [(&str, Value); N],
+    facts: [(&'static str, Value); N],
 ) {
     if i64::from(needed) <= days {
         act.find(rule, Finding::Met, facts);

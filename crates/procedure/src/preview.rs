@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use plenary_core::{Digest, MemberKey, Moment, Record, Signer, Subject};
 
 use crate::{
-    act::{Signed, context::Applied},
+    act::{Signed, context::Applied, judgement::Judgement},
     apply::{ApplyError, View, apply_signed},
     execute::{ExecuteError, Head, Ledger},
     record::{Capacity, Refusal},
@@ -41,7 +41,7 @@ pub fn preview<V: View>(
             None => key_in_force(view, record, signer, (time, &keys)).map_err(ExecuteError::Base)?.unwrap_or_default(),
         });
     }
-    match apply_signed(Signed { record, id, keys }, &context, view) {
+    match apply_signed(Signed { record, id, keys }, &context, view).map(Judgement::into_applied) {
         Ok(applied) => Ok(Ok(applied)),
         Err(ApplyError::Refused(refusal)) => Ok(Err(*refusal)),
         Err(ApplyError::View(error)) => Err(ExecuteError::Base(error)),

@@ -209,7 +209,7 @@ impl SubjectState {
 
     /// Whether a store can keep the state and read it again.
     pub(crate) fn is_storable(&self) -> bool {
-        self.encode().is_ok_and(|bytes| Self::decode(&bytes).is_ok())
+        codec::reads_back::<STATE_BYTES_MAX, Self>(self)
     }
 
     /// Decodes a state from exactly `bytes`.

@@ -1,8 +1,8 @@
-//! What is the same for all records of a block, and what one record does.
+//! What is the same for all records of a block, what one record does, and what an earlier one did.
 
 use std::collections::BTreeSet;
 
-use plenary_core::{Digest, FindingLine, Height, Moment, Subject};
+use plenary_core::{Digest, FindingLine, Height, Moment, Outcome, RecordEntry, RecordFile, Subject};
 
 use crate::{state::SubjectState, values::Edition};
 
@@ -38,4 +38,18 @@ pub struct Applied {
     pub changes: Vec<(Subject, SubjectState)>,
     /// The subjects that were read: what a dossier needs in order to replay the record.
     pub reads: BTreeSet<Subject>,
+}
+
+/// The entry of a record that was taken.
+#[derive(Clone, Debug)]
+pub struct ReadEntry {
+    pub(crate) file: RecordFile,
+    pub(crate) outcome: Outcome,
+}
+
+impl ReadEntry {
+    pub(crate) fn of(entry: &[u8]) -> Option<Self> {
+        let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
+        Some(Self { file: RecordFile::parse(file).ok()?, outcome: Outcome::from_line(outcome).ok()? })
+    }
 }

@@ -1,15 +1,17 @@
 //! A block in the making: each record is taken or refused, and in the end all roots follow.
 
-use std::{cell::RefCell, collections::BTreeMap};
+use std::{cell::RefCell, collections::BTreeMap, sync::Arc};
 
 use plenary_core::{
-    Chain, Digest, EntryError, JsonError, Name, Outcome, RecordEntry, Seal, Subject, Tree, TreeError, VerifiedRecord,
-    merkle,
+    Chain, Digest, EntryError, JsonError, Name, RecordEntry, Seal, Subject, Tree, TreeError, VerifiedRecord, merkle,
 };
 
 use super::{Base, Delta, ExecuteError, Head, LogNodes, Slot, SlotNodes};
 use crate::{
-    act::context::{Applied, Context},
+    act::{
+        context::{Context, ReadEntry},
+        judgement::Judgement,
+    },
     apply::{self, ApplyError, View},
     record::{RecordRefusal, Refusal},
     state::{SubjectState, Validators},
@@ -23,32 +25,35 @@ pub(super) struct Execution<'a, B: Base> {
     log: Tree<LogNodes<'a, B>>,
     /// Subjects that have a slot, those that the block gives one among them.
     slots_given: u64,
-    slots: BTreeMap<Subject, Slot>,
-    states: BTreeMap<Subject, SubjectState>,
+    changed: BTreeMap<Subject, (Slot, Arc<SubjectState>)>,
     /// What the base says of subjects that were read: records of one block mostly read the same.
-    read: RefCell<BTreeMap<Subject, Option<SubjectState>>>,
+    read: RefCell<BTreeMap<Subject, Option<Arc<SubjectState>>>>,
+    /// The same of entries: each record of a group reads that of its rule set.
+    read_entries: RefCell<BTreeMap<Digest, Arc<ReadEntry>>>,
     records: BTreeMap<Digest, u64>,
 }
 
 /// What a record would do to the ledger.
 pub(super) struct Judged {
     entry: Vec<u8>,
-    /// The subjects whose chains it joins.
-    subjects: Vec<Subject>,
-    changes: Vec<(Subject, SubjectState)>,
+    judgement: Judgement,
 }
 
 impl<B: Base> View for Execution<'_, B> {
     type Error = B::Error;
 
     fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Self::Error> {
-        if let Some(state) = self.states.get(subject) {
-            return Ok(Some(state.clone()));
+        Ok(self.shared_state(subject)?.map(Arc::unwrap_or_clone))
+    }
+
+    fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Self::Error> {
+        if let Some((_, state)) = self.changed.get(subject) {
+            return Ok(Some(Arc::clone(state)));
         }
         if let Some(state) = self.read.borrow().get(subject) {
             return Ok(state.clone());
         }
-        let state = self.base.state(subject)?;
+        let state = self.base.state(subject)?.map(Arc::new);
         self.read.borrow_mut().insert(subject.clone(), state.clone());
         Ok(state)
     }
@@ -61,6 +66,16 @@ impl<B: Base> View for Execution<'_, B> {
             Some(at) => Ok(usize::try_from(at).ok().and_then(|at| self.entries.get(at)).cloned()),
             None => self.base.entry(index),
         }
+    }
+
+    fn shared_entry(&self, record: &Digest) -> Result<Option<Arc<ReadEntry>>, Self::Error> {
+        if let Some(entry) = self.read_entries.borrow().get(record) {
+            return Ok(Some(Arc::clone(entry)));
+        }
+        // What is not there may be taken later in this block.
+        let entry = self.entry(record)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new);
+        self.read_entries.borrow_mut().extend(entry.clone().map(|entry| (*record, entry)));
+        Ok(entry)
     }
 
     fn chain_length(&self, subject: &Subject) -> Result<u64, Self::Error> {
@@ -77,9 +92,9 @@ impl<'a, B: Base> Execution<'a, B> {
             entries: Vec::new(),
             log: Tree::open(LogNodes(base), head.log.size),
             slots_given: head.slots.size,
-            slots: BTreeMap::new(),
-            states: BTreeMap::new(),
+            changed: BTreeMap::new(),
             read: RefCell::default(),
+            read_entries: RefCell::default(),
             records: BTreeMap::new(),
         }
     }
@@ -94,8 +109,8 @@ impl<'a, B: Base> Execution<'a, B> {
 
     /// A subject's slot, as this block has changed it so far.
     fn slot_of(&self, subject: &Subject) -> Result<Option<Slot>, B::Error> {
-        match self.slots.get(subject) {
-            Some(slot) => Ok(Some(*slot)),
+        match self.changed.get(subject) {
+            Some((slot, _)) => Ok(Some(*slot)),
             None => self.base.slot(subject),
         }
     }
@@ -112,12 +127,12 @@ impl<'a, B: Base> Execution<'a, B> {
         record: &VerifiedRecord,
         context: &Context,
     ) -> Result<Result<(), Refusal>, ExecuteError<B::Error>> {
-        let Judged { entry, subjects, changes } = match self.judge(record, context)? {
+        let Judged { entry, judgement } = match self.judge(record, context)? {
             Ok(judged) => judged,
             Err(refusal) => return Ok(Err(refusal)),
         };
         self.records.insert(record.file().id(), self.log.size());
-        self.append(entry, &subjects, changes)?;
+        self.append(entry, judgement.changes())?;
         Ok(Ok(()))
     }
 
@@ -131,46 +146,44 @@ impl<'a, B: Base> Execution<'a, B> {
         if self.index_of(&id).map_err(ExecuteError::Base)?.is_some() {
             return Ok(Err(RecordRefusal::SameRecord(id).into()));
         }
-        let applied = match apply::apply(record.file(), context, self) {
-            Ok(applied) => applied,
+        let judgement = match apply::apply_in_block(record.file(), context, self) {
+            Ok(judgement) => judgement,
             Err(ApplyError::Refused(refusal)) => return Ok(Err(*refusal)),
             Err(ApplyError::View(error)) => return Err(ExecuteError::Base(error)),
         };
-        let Applied { number, findings, subjects, changes, .. } = applied;
         // What no store can keep would stop every node at this block, once it is decided.
         if let Some((subject, _)) =
-            changes.iter().find(|(subject, state)| !self.has(subject, state) && !state.is_storable())
+            judgement.changes().find(|(subject, state)| !self.has(subject, state) && !state.is_storable())
         {
             return Ok(Err(RecordRefusal::Full(subject.clone()).into()));
         }
-        let outcome = Outcome { height: context.height, time: context.time, number, subjects, findings };
-        let entry = outcome.to_line().map_err(|_: JsonError| ()).and_then(|line| {
+        let entry = judgement.outcome(context).map_err(|_: JsonError| ()).and_then(|line| {
             RecordEntry { file: record.file().bytes(), outcome: &line }.join().map_err(|_: EntryError| ())
         });
         Ok(match entry {
-            Ok(entry) => Ok(Judged { entry, subjects: outcome.subjects, changes }),
+            Ok(entry) => Ok(Judged { entry, judgement }),
             Err(()) => Err(RecordRefusal::EntryTooLong.into()),
         })
     }
 
     /// Whether `subject` is in this state already, as it is where a record only joins its chain.
-    fn has(&self, subject: &Subject, state: &SubjectState) -> bool {
-        match self.states.get(subject) {
-            Some(present) => present == state,
+    fn has(&self, subject: &Subject, state: &Arc<SubjectState>) -> bool {
+        match self.changed.get(subject) {
+            Some((_, present)) => present == state,
             None => self.read.borrow().get(subject).is_some_and(|read| read.as_ref() == Some(state)),
         }
     }
 
-    pub(super) fn append(
+    /// Appends an entry, which joins the chains of these subjects and leaves them in these states.
+    pub(super) fn append<'s>(
         &mut self,
         entry: Vec<u8>,
-        subjects: &[Subject],
-        changes: Vec<(Subject, SubjectState)>,
+        changes: impl IntoIterator<Item = (&'s Subject, &'s Arc<SubjectState>)>,
     ) -> Result<(), ExecuteError<B::Error>> {
         let leaf = merkle::leaf_hash(&entry);
         self.log.append(leaf).map_err(unsound)?;
         self.entries.push(entry);
-        for subject in subjects {
+        for (subject, state) in changes {
             let slot = self.slot_of(subject).map_err(ExecuteError::Base)?;
             let before = slot.map_or_else(Chain::default, |slot| slot.chain);
             let chain = before.with(&leaf).ok_or(ExecuteError::Unsound("a subject's chain is full"))?;
@@ -178,16 +191,16 @@ impl<'a, B: Base> Execution<'a, B> {
             if slot.is_none() {
                 self.slots_given = index.checked_add(1).ok_or(ExecuteError::Unsound("a tree is full"))?;
             }
-            self.slots.insert(subject.clone(), Slot { index, chain });
+            self.changed.insert(subject.clone(), (Slot { index, chain }, Arc::clone(state)));
         }
-        self.states.extend(changes);
         Ok(())
     }
 
     /// The tree of slots after the block, from one of `size`: a slot that many records touch is hashed once.
     fn slot_tree(&self, size: u64) -> Result<Tree<SlotNodes<'a, B>>, ExecuteError<B::Error>> {
         let mut tree = Tree::open(SlotNodes(self.base), size);
-        let mut slots: Vec<(&Subject, &Slot)> = self.slots.iter().collect();
+        let mut slots: Vec<(&Subject, &Slot)> =
+            self.changed.iter().map(|(subject, (slot, _))| (subject, slot)).collect();
         slots.sort_unstable_by_key(|(_, slot)| slot.index);
         for (subject, slot) in slots {
             let leaf = merkle::leaf_hash(&slot.chain.slot_leaf(subject));
@@ -219,7 +232,7 @@ impl<'a, B: Base> Execution<'a, B> {
         };
         let entry = seal.to_line().map_err(|_| ExecuteError::Unsound("a number has left its range"))?;
         let seal = merkle::leaf_hash(&entry);
-        self.append(entry, &[], Vec::new())?;
+        self.append(entry, [])?;
         let log = self.log.head().map_err(unsound)?;
         Ok(Delta {
             head: Head { log, slots, seal, ..at },
@@ -227,8 +240,12 @@ impl<'a, B: Base> Execution<'a, B> {
             entries: self.entries,
             log_nodes: self.log.into_changes(),
             slot_nodes,
-            slots: self.slots,
-            states: self.states,
+            slots: self.changed.iter().map(|(subject, (slot, _))| (subject.clone(), *slot)).collect(),
+            states: self
+                .changed
+                .into_iter()
+                .map(|(subject, (_, state))| (subject, Arc::unwrap_or_clone(state)))
+                .collect(),
             records: self.records,
         })
     }

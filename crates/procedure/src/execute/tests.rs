@@ -300,5 +300,24 @@ fn blocks_end_before_they_are_too_long() {
     assert!(block.records.len() < candidates.len());
     let bytes = block.encode().unwrap();
     assert!(bytes.len() + records[0].file().bytes().len() + 1_024 > BLOCK_BYTES_MAX);
-    assert_eq!(Block::decode(&bytes).unwrap(), block);
+    assert_eq!((Block::decode(&bytes).unwrap(), block.encoded_len()), (block, bytes.len()));
+}
+
+#[test]
+fn a_larger_block_is_for_the_second_edition_alone() {
+    let ledger = ledger(Clock::Wall);
+    let first = Memory::founded(&ledger).unwrap();
+    let mut second = first.clone();
+    let digest = Edition::Two.digest().unwrap().to_string();
+    let activation = json!({"edition": 2, "digest": digest, "from": NOON, "record": digest});
+    let activations = serde_json::from_value(json!({ "editions": [activation] })).unwrap();
+    second.states.insert(Activations::subject().unwrap(), SubjectState::Rules(activations));
+    let records: Vec<VerifiedRecord> =
+        (0..1_700).map(|number| registration(&ledger, &format!("o{number}"), NOON)).collect();
+    let (block, delta) = proposed(&ledger, &second, LATER, &records.iter().collect::<Vec<_>>());
+    let (taken, found): (Vec<_>, _) =
+        (records.iter().take(block.records.len()).collect(), block.encode().unwrap().len());
+    assert!((LARGE_BLOCK_BYTES_MAX - 2_048..=LARGE_BLOCK_BYTES_MAX).contains(&found), "{found}");
+    assert_eq!(execute(&ledger, &second, &block, &taken).unwrap(), delta);
+    assert_eq!(refusal(&ledger, &first, &block, &taken), BlockRefusal::TooLong { found, limit: BLOCK_BYTES_MAX });
 }

@@ -75,7 +75,7 @@ pub fn citations(record: Text<Digest>, bound: RulesetBind, annex: Annex) -> Cita
 pub(crate) fn cite(act: &mut Act<'_>) -> Result<(), Stop> {
     let ruleset = act.group().ok().map(|group| group.ruleset).filter(|_| act.since(Edition::Two));
     if let Some(record) = ruleset {
-        let taken = act.taken(&record.0, &act.subject("ruleset")?)?;
+        let taken = act.entry(&record.0, &act.subject("ruleset")?)?;
         act.citations = citations(record, RecordType::RULESET.read(&taken.file.record().body)?, act.annex()?);
     }
     Ok(())

@@ -36,7 +36,7 @@ impl Citations {
             Self::Ledger => None,
             Self::Terms { title, edition, clauses } => {
                 let clause = clauses.get(rule.id).or_else(|| rule.is_stated.then_some(title));
-                clause.map(|clause| format!("{clause} ({edition})"))
+                clause.map(|clause| [clause.0.as_str(), " (", edition.0.as_str(), ")"].concat())
             }
         };
         match (own, rule.source) {

@@ -73,7 +73,7 @@ impl Rule {
             Source::Analogy => ", by analogy",
             Source::Binding | Source::Ledger => "",
         };
-        format!("{} ({}){by_analogy}", self.clause, self.edition)
+        [self.clause, " (", self.edition, ")", by_analogy].concat()
     }
 
     /// The rule with this id.

@@ -1,10 +1,13 @@
 //! Values that are written as text: in a record's body, in state, and in findings.
 
-use std::{borrow::Cow, fmt, str};
+use std::{borrow::Cow, fmt, marker::PhantomData, str};
 
 use plenary_core::{CosignerKey, Date, Digest, LogKey, MemberKey, Moment, Name, Subject, note};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
+use serde::{
+    Deserialize, Deserializer, Serialize, Serializer,
+    de::{Error, Visitor},
+};
 
 use crate::values::fields;
 
@@ -41,9 +44,23 @@ impl<T: fmt::Display> Serialize for Text<T> {
 
 impl<'de, T: Spelled> Deserialize<'de> for Text<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let text = String::deserialize(deserializer)?;
+        deserializer.deserialize_str(Spelling(PhantomData))
+    }
+}
+
+/// Reads a value from a text that stays where it is.
+struct Spelling<T>(PhantomData<T>);
+
+impl<T: Spelled> Visitor<'_> for Spelling<T> {
+    type Value = Text<T>;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a string")
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<Text<T>, E> {
         // The text itself is not shown: it may be what must not be kept.
-        T::read(&text).map(Self).ok_or_else(|| D::Error::custom(format_args!("a value is not {}", T::FORM)))
+        T::read(text).map(Text).ok_or_else(|| E::custom(format_args!("a value is not {}", T::FORM)))
     }
 }
 
