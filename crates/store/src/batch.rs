@@ -7,23 +7,24 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{
-    Block, Digest, Height, NodeId, Nodes, Outcome, RecordEntry, Subject, TreeHead, TreeNodes, merkle, record::id_of,
+    Block, Digest, Height, NodeId, Nodes, Outcome, RecordEntry, TreeHead, TreeNodes, merkle, record::id_of,
 };
-use plenary_procedure::execute::{self, Delta, Head, Ledger, Slot};
+use plenary_procedure::execute::{self, Delta, Head, Ledger};
 
 use crate::{
     database::{Change, Reader},
     error::Error,
+    runs::List,
     schema::{self, Key, LAYOUT},
+    trees::StoredTree,
     value::{self, StoredHeader},
-    view::{LogNodes, SlotNodes},
 };
 
 /// What does not fit, or the changes to make.
 type Checked<T> = Result<T, &'static str>;
 
 /// What founds a ledger in an empty database.
-pub(crate) fn genesis(reader: &Reader<'_>, ledger: &Ledger, delta: &Delta) -> Result<Vec<Change>, Error> {
+pub(crate) fn genesis<'a>(reader: &Reader<'_>, ledger: &Ledger, delta: &'a Delta) -> Result<Vec<Change<'a>>, Error> {
     let fits = if delta.entries.first().is_none_or(|line| line != ledger.first_entry()) {
         Err("the first entry is not the genesis line")
     } else if delta.first != 0 || !is_genesis(ledger, &delta.head) {
@@ -32,12 +33,12 @@ pub(crate) fn genesis(reader: &Reader<'_>, ledger: &Ledger, delta: &Delta) -> Re
         check_sizes(delta, &delta.head)
     };
     let mut changes = vec![
-        Change(Key::layout(), LAYOUT.to_be_bytes().to_vec()),
-        Change(Key::version(), schema::version().into_bytes()),
-        Change(Key::genesis(), ledger.line().to_vec()),
+        Change::new(Key::layout(), LAYOUT.to_be_bytes().to_vec()),
+        Change::new(Key::version(), schema::version().into_bytes()),
+        Change::new(Key::genesis(), ledger.line().to_vec()),
     ];
     changes.extend(fits.and_then(|()| contents(delta)).map_err(|mismatch| not_next(delta, mismatch))?);
-    check_roots(reader, delta)?;
+    changes.extend(trees(reader, delta)?);
     Ok(changes)
 }
 
@@ -47,23 +48,23 @@ fn is_genesis(ledger: &Ledger, head: &Head) -> bool {
 }
 
 /// What a block writes on top of `head`.
-pub(crate) fn next(
+pub(crate) fn next<'a>(
     reader: &Reader<'_>,
     head: &Head,
     block: &Block,
     certificate: &[u8],
-    delta: &Delta,
-) -> Result<Vec<Change>, Error> {
+    delta: &'a Delta,
+) -> Result<Vec<Change<'a>>, Error> {
     let checked = check_block(head, block, delta).and_then(|()| {
         let stored = StoredHeader { first: delta.first, header: block.header.clone() };
         let header = stored.write().ok_or("its header cannot be encoded")?;
         let mut changes = contents(delta)?;
-        changes.push(Change(Key::block(delta.head.height), header));
-        changes.push(Change(Key::certificate(delta.head.height), certificate.to_vec()));
+        changes.push(Change::new(Key::block(delta.head.height), header));
+        changes.push(Change::new(Key::certificate(delta.head.height), certificate.to_vec()));
         Ok(changes)
     });
-    let changes = checked.map_err(|mismatch| not_next(delta, mismatch))?;
-    check_roots(reader, delta)?;
+    let mut changes = checked.map_err(|mismatch| not_next(delta, mismatch))?;
+    changes.extend(trees(reader, delta)?);
     Ok(changes)
 }
 
@@ -109,74 +110,73 @@ fn check_sizes(delta: &Delta, head: &Head) -> Checked<()> {
     Ok(())
 }
 
-/// Everything that a delta changes, whichever block it is of.
-fn contents(delta: &Delta) -> Checked<Vec<Change>> {
+/// What a delta changes beside the trees, whichever block it is of.
+fn contents(delta: &Delta) -> Checked<Vec<Change<'_>>> {
     let mut changes = Vec::new();
     for (index, entry) in (delta.first..).zip(&delta.entries) {
         if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&merkle::leaf_hash(entry)) {
             return Err("an entry is not the leaf of the log that it should be");
         }
-        changes.push(Change(Key::entry(index), entry.clone()));
-    }
-    for (id, hash) in &delta.log_nodes {
-        changes.push(Change(Key::log_node(id.level, id.index), hash.as_bytes().to_vec()));
-    }
-    for (id, hash) in &delta.slot_nodes {
-        changes.push(Change(Key::slot_node(id.level, id.index), hash.as_bytes().to_vec()));
+        changes.push(Change::new(Key::entry(index), entry.as_slice()));
     }
     let records: BTreeMap<Digest, u64> = record_entries(delta).map(|(index, entry)| (id_of(entry), index)).collect();
     if records != delta.records {
         return Err("its records are not those of the new entries");
     }
     for (id, index) in &records {
-        changes.push(Change(Key::record(id), index.to_be_bytes().to_vec()));
+        changes.push(Change::new(Key::record(id), index.to_be_bytes().to_vec()));
     }
     slots(delta, &mut changes)?;
     for (subject, state) in &delta.states {
-        changes.push(Change(Key::state(subject), value::write_state(state).ok_or("a state cannot be encoded")?));
+        changes.push(Change::new(Key::state(subject), value::write_state(state).ok_or("a state cannot be encoded")?));
     }
-    changes.push(Change(Key::head(), value::write_head(&delta.head).ok_or("its head cannot be encoded")?));
+    changes.push(Change::new(Key::head(), value::write_head(&delta.head).ok_or("its head cannot be encoded")?));
     Ok(changes)
 }
 
 /// The slots and chains of the subjects that the new entries are about.
-fn slots(delta: &Delta, changes: &mut Vec<Change>) -> Checked<()> {
-    let mut touched = touched(delta)?;
+fn slots(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
+    const LENGTH: &str = "a chain is not as long as its entries are many";
+    let (mut touched, mut begun) = (touched(delta)?, BTreeMap::new());
     for (subject, slot) in &delta.slots {
         let leaf = delta.slot_nodes.get(&NodeId { level: 0, index: slot.index });
         if leaf != Some(&merkle::leaf_hash(&slot.chain.slot_leaf(subject))) {
             return Err("a slot is not the leaf that it should be");
         }
-        let indexes = touched.remove(subject).unwrap_or_default();
-        changes.extend(links(slot, &indexes).ok_or("a chain is not as long as its entries are many")?);
-        changes.push(Change(Key::slot(subject), value::write_slot(slot)));
-        changes.push(Change(Key::slot_name(slot.index), subject.as_str().as_bytes().to_vec()));
+        let indexes = touched.remove(subject.as_str()).ok_or(LENGTH)?;
+        let before = u64::try_from(indexes.len()).ok().and_then(|count| slot.chain.count.checked_sub(count));
+        let (position, further) = match (before.ok_or(LENGTH)?, indexes.as_slice()) {
+            (0, [first, further @ ..]) => {
+                begun.insert(slot.index, *first);
+                (1, further)
+            }
+            all => all,
+        };
+        changes.extend(List::Chain(slot.index).append(position, further));
+        changes.push(Change::new(Key::slot(subject), value::write_slot(slot)));
     }
+    let first = begun.keys().next().copied().unwrap_or(delta.head.slots.size);
+    if !begun.keys().copied().eq(first..delta.head.slots.size) {
+        return Err("its new slots are not the last ones");
+    }
+    changes.extend(List::Beginnings.append(first, &begun.into_values().collect::<Vec<_>>()));
     if touched.is_empty() { Ok(()) } else { Err("an entry is about a subject without a slot") }
 }
 
 /// The indexes of the new entries, by subject.
-fn touched(delta: &Delta) -> Checked<BTreeMap<Subject, Vec<u64>>> {
-    let mut touched: BTreeMap<Subject, Vec<u64>> = BTreeMap::new();
+fn touched(delta: &Delta) -> Checked<BTreeMap<&str, Vec<u64>>> {
+    let mut touched: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
     if delta.first == 0 {
         // The genesis line is about every subject that it founds.
-        touched.extend(delta.slots.keys().map(|subject| (subject.clone(), vec![0])));
+        touched.extend(delta.slots.keys().map(|subject| (subject.as_str(), vec![0])));
     }
     for (index, entry) in record_entries(delta) {
         let split = RecordEntry::split(entry).ok_or("an entry is no record with an outcome")?;
-        for subject in Outcome::subjects_of(split.outcome).map_err(|_| "an outcome cannot be read")? {
+        for subject in Outcome::subjects_in(split.outcome).ok_or("an outcome cannot be read")? {
             touched.entry(subject).or_default().push(index);
         }
     }
     Ok(touched)
-}
-
-/// The last links of a chain.
-fn links(slot: &Slot, indexes: &[u64]) -> Option<Vec<Change>> {
-    let count = u64::try_from(indexes.len()).ok().filter(|count| *count > 0)?;
-    let before = slot.chain.count.checked_sub(count)?;
-    let link = |(position, index): (u64, &u64)| Change(Key::chain(slot.index, position), index.to_be_bytes().to_vec());
-    Some((before..).zip(indexes).map(link).collect())
 }
 
 /// The new entries but the genesis line and the seal, with their indexes.
@@ -185,10 +185,10 @@ fn record_entries(delta: &Delta) -> impl Iterator<Item = (u64, &Vec<u8>)> {
     (delta.first..).zip(delta.entries.iter().take(records)).filter(|(index, _)| *index != 0)
 }
 
-/// Recomputes both roots from what is stored and what is new.
-fn check_roots(reader: &Reader<'_>, delta: &Delta) -> Result<(), Error> {
-    let log = Overlay { new: &delta.log_nodes, stored: LogNodes(reader) };
-    let slots = Overlay { new: &delta.slot_nodes, stored: SlotNodes(reader) };
+/// The tiles that a delta changes, if both roots follow from what is stored and what is new.
+fn trees(reader: &Reader<'_>, delta: &Delta) -> Result<Vec<Change<'static>>, Error> {
+    let log = Overlay { new: &delta.log_nodes, stored: StoredTree::log(reader) };
+    let slots = Overlay { new: &delta.slot_nodes, stored: StoredTree::slots(reader) };
     let same = |found: Digest, head: &TreeHead| found == head.root;
     let Head { log: log_head, slots: slots_head, .. } = &delta.head;
     if !same(merkle::root(&log, log_head.size).map_err(Error::of_tree)?, log_head) {
@@ -197,7 +197,7 @@ fn check_roots(reader: &Reader<'_>, delta: &Delta) -> Result<(), Error> {
     if !same(merkle::root(&slots, slots_head.size).map_err(Error::of_tree)?, slots_head) {
         return Err(not_next(delta, "its slots do not lead to their root"));
     }
-    Ok(())
+    Ok(log.stored.changes(log.new)?.into_iter().chain(slots.stored.changes(slots.new)?).collect())
 }
 
 /// New nodes over stored ones.

@@ -1,6 +1,7 @@
 //! The one place that calls RocksDB: open, read, write.
 
 use std::{
+    borrow::Cow,
     fs::{self, File},
     io,
     path::{Path, PathBuf},
@@ -12,14 +13,24 @@ use rocksdb::{ColumnFamily, DB, Direction, ErrorKind, IteratorMode, Options, Sna
 use crate::{
     error::{Cause, Error, Fault},
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
-    settings, value,
+    settings,
+    value::{self, RecentTiles},
 };
 
 /// The file by which a directory is known to be a RocksDB database.
 const CURRENT: &str = "CURRENT";
 
+/// What a key, a checksum and their lengths usually take of a batch.
+const CHANGE_BYTES: usize = 64;
+
 /// A key and its new value; nothing is ever deleted.
-pub(crate) struct Change(pub(crate) Key, pub(crate) Vec<u8>);
+pub(crate) struct Change<'a>(Key, Cow<'a, [u8]>);
+
+impl<'a> Change<'a> {
+    pub(crate) fn new(key: Key, value: impl Into<Cow<'a, [u8]>>) -> Self {
+        Self(key, value.into())
+    }
+}
 
 /// When a write is on the disk.
 #[derive(Clone, Copy, Eq, PartialEq)]
@@ -111,18 +122,20 @@ impl Database {
     /// What is stored now, for as long as the reader lives.
     pub(crate) fn reader(&self) -> Result<Reader<'_>, Error> {
         self.check_usable()?;
-        Ok(Reader { database: self, snapshot: self.db.snapshot() })
+        Ok(Reader { database: self, snapshot: self.db.snapshot(), tiles: RecentTiles::default() })
     }
 
     /// Makes all changes or none.
     ///
     /// After a failure nobody knows what is on the disk, and a second sync may
     /// report success for what the first one lost. So nothing is tried again.
-    pub(crate) fn write(&self, changes: &[Change], durability: Durability) -> Result<(), Error> {
+    pub(crate) fn write(&self, changes: &[Change<'_>], durability: Durability) -> Result<(), Error> {
         self.check_usable()?;
-        let mut batch = WriteBatch::default();
+        let bytes = changes.iter().map(|Change(_, bytes)| bytes.len().saturating_add(CHANGE_BYTES)).sum();
+        let (mut batch, mut stored) = (WriteBatch::with_capacity_bytes(bytes), Vec::new());
         for Change(key, bytes) in changes {
-            batch.put_cf(self.column(key.column())?, key.bytes(), value::with_checksum(key, bytes));
+            value::with_checksum(key, bytes, &mut stored);
+            batch.put_cf(self.column(key.column())?, key.bytes(), &stored);
         }
         let written = match durability {
             Durability::Synced => self.db.write_opt(batch, &settings::synced()),
@@ -178,6 +191,7 @@ impl Database {
 pub(crate) struct Reader<'a> {
     database: &'a Database,
     snapshot: Snapshot<'a>,
+    pub(crate) tiles: RecentTiles,
 }
 
 impl Reader<'_> {

@@ -25,7 +25,8 @@ use crate::{
     page::Evidence,
     schema::{Column, Key, LAYOUT},
     store::Store,
-    view::{LogNodes, View},
+    trees::StoredTree,
+    view::View,
 };
 
 /// A ledger in an earlier layout.
@@ -86,7 +87,7 @@ impl EarlierLedger {
             return Ok(None);
         }
         let reader = self.database.reader()?;
-        let mut log = Tree::open(LogNodes(view.reader()), parent.log.size);
+        let mut log = Tree::open(StoredTree::log(view.reader()), parent.log.size);
         let mut records = Vec::new();
         let seal = loop {
             let key = Key::entry(log.size());

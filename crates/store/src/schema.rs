@@ -9,7 +9,7 @@ use plenary_core::{Digest, Height, Subject};
 
 /// The layout that this version reads and writes. Whoever changes what is kept where gives it the next number:
 /// then a ledger of an earlier layout is made anew from its log (`earlier`).
-pub(crate) const LAYOUT: u64 = 3;
+pub(crate) const LAYOUT: u64 = 4;
 
 /// The first layout whose log this version reads.
 pub(crate) const FIRST_LAYOUT: u64 = 2;
@@ -40,8 +40,6 @@ pub enum Column {
     SlotNodes,
     /// Slots by subject.
     Slots,
-    /// Subjects by slot.
-    SlotNames,
     /// What the rules know of a subject.
     States,
     /// Entries by record.
@@ -82,7 +80,7 @@ pub enum Content {
 
 impl Column {
     /// All columns.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 13] = [
         Self::Meta,
         Self::Blocks,
         Self::Certificates,
@@ -90,7 +88,6 @@ impl Column {
         Self::LogNodes,
         Self::SlotNodes,
         Self::Slots,
-        Self::SlotNames,
         Self::States,
         Self::Records,
         Self::Chains,
@@ -108,13 +105,12 @@ impl Column {
             Self::Blocks       => text(   "blocks",        "height",                "first index, header",      "blocks; their records are read from the entries"),
             Self::Certificates => text(   "certificates",  "height",                "bytes of the consensus",   "why a block is final, for nodes that catch up"),
             Self::Entries      => text(   "entries",       "log index",             "entry",                    "the log: genesis line, records with outcomes, seals"),
-            Self::LogNodes     => digests("log_nodes",     "level (1), index",      "digest",                   "complete subtrees of the log's tree"),
-            Self::SlotNodes    => digests("slot_nodes",    "level (1), index",      "digest",                   "complete subtrees of the tree of slots, as of the head"),
+            Self::LogNodes     => digests("log_nodes",     "level (1), tile",       "up to 16 digests",         "complete subtrees of the log's tree"),
+            Self::SlotNodes    => digests("slot_nodes",    "level (1), tile",       "up to 16 digests",         "complete subtrees of the tree of slots, as of the head"),
             Self::Slots        => digests("slots",         "subject",               "slot, count, chain head",  "where a subject stands; in order, the list of subjects"),
-            Self::SlotNames    => text(   "slot_names",    "slot",                  "subject",                  "whose a slot is"),
             Self::States       => text(   "states",        "subject",               "encoded state",            "what the rules know of a subject, as of the head"),
             Self::Records      => digests("records",       "record id (32)",        "log index",                "a record is taken once, and found by its id"),
-            Self::Chains       => digests("chains",        "slot, position",        "log index",                "the entries about a subject, from zero"),
+            Self::Chains       => digests("chains",        "slot, last position",   "up to 128 log indexes",    "the entries about a subject, in runs"),
             Self::Documents    => digests("documents",     "digest (32), index",    "size; none: erased",       "the entries that name a document, or by which it was erased"),
             Self::Checkpoints  => text(   "checkpoints",   "log size",              "checkpoint",               "heads with the signatures of a quorum"),
             Self::Evidence     => text(   "evidence",      "height, digest (32)",   "bytes of the consensus",   "validators that signed two things"),
@@ -185,12 +181,8 @@ impl Key {
         Self::numbered(Column::Entries, index)
     }
 
-    pub(crate) fn log_node(level: u8, index: u64) -> Self {
-        Self::joined(Column::LogNodes, &[&[level], &index.to_be_bytes()])
-    }
-
-    pub(crate) fn slot_node(level: u8, index: u64) -> Self {
-        Self::joined(Column::SlotNodes, &[&[level], &index.to_be_bytes()])
+    pub(crate) fn tile(tree: Column, level: u8, tile: u64) -> Self {
+        Self::joined(tree, &[&[level], &tile.to_be_bytes()])
     }
 
     pub(crate) fn slot(subject: &Subject) -> Self {
@@ -202,10 +194,6 @@ impl Key {
         Self::new(Column::Slots, prefix.as_bytes())
     }
 
-    pub(crate) fn slot_name(slot: u64) -> Self {
-        Self::numbered(Column::SlotNames, slot)
-    }
-
     pub(crate) fn state(subject: &Subject) -> Self {
         Self::new(Column::States, subject.as_str().as_bytes())
     }
@@ -214,8 +202,13 @@ impl Key {
         Self::new(Column::Records, id.as_bytes())
     }
 
-    pub(crate) fn chain(slot: u64, position: u64) -> Self {
-        Self::joined(Column::Chains, &[&slot.to_be_bytes(), &position.to_be_bytes()])
+    pub(crate) fn run(list: u64, position: u64) -> Self {
+        Self::joined(Column::Chains, &[&list.to_be_bytes(), &position.to_be_bytes()])
+    }
+
+    /// The position with which such a key ends.
+    pub(crate) fn position(&self) -> Option<u64> {
+        self.bytes.last_chunk().map(|bytes| u64::from_be_bytes(*bytes))
     }
 
     /// How many entries were looked through for documents.
@@ -296,9 +289,9 @@ mod tests {
     fn keys_are_in_the_order_of_their_numbers() {
         for (low, high) in [(0, 1), (255, 256), (u64::from(u32::MAX), 1 << 40)] {
             assert!(Key::entry(low).bytes() < Key::entry(high).bytes());
-            assert!(Key::chain(7, low).bytes() < Key::chain(7, high).bytes());
-            assert!(Key::chain(low, high).bytes() < Key::chain(high, 0).bytes());
-            assert_eq!(Key::chain(low, high).number(), Some(low));
+            assert!(Key::run(7, low).bytes() < Key::run(7, high).bytes());
+            assert!(Key::run(low, high).bytes() < Key::run(high, 0).bytes());
+            assert_eq!(Key::run(low, high).number(), Some(low));
         }
     }
 }

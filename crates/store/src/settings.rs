@@ -1,7 +1,8 @@
 //! How RocksDB is set, and why.
 
 use rocksdb::{
-    BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode, Options, WriteOptions,
+    BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode, LruCacheOptions, Options,
+    WriteOptions,
 };
 
 use crate::schema::{Column, Content};
@@ -11,7 +12,11 @@ use crate::schema::{Column, Content};
 /// The filters of ten million records take some 40 MB; the rest is for data.
 const BLOCK_CACHE_BYTES: usize = 96 << 20;
 
-/// The same for a ledger that is read once, from its first entry to its last.
+/// The cache has two to the power of this many parts. A file's filter or index must fit into one, or it is read anew
+/// for every key.
+const CACHE_PART_BITS: i32 = 1;
+
+/// The cache of a ledger that is read once, from its first entry to its last.
 const READING_CACHE_BYTES: usize = 8 << 20;
 
 /// What all columns together hold in memory before they write it out, in bytes.
@@ -62,6 +67,8 @@ pub(crate) fn database() -> Options {
     options.set_wal_recovery_mode(DBRecoveryMode::PointInTime);
     options.set_allow_mmap_reads(false);
     options.set_allow_mmap_writes(false);
+    // One thread writes, and its keys come in order: each is then put in from the place of the one before.
+    options.set_allow_concurrent_memtable_write(false);
     options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
     options.set_max_total_wal_size(WAL_BYTES_MAX);
     options.set_max_open_files(OPEN_FILES_MAX);
@@ -83,7 +90,10 @@ pub(crate) fn read_columns(columns: &[Column]) -> Vec<ColumnFamilyDescriptor> {
 
 /// Columns with their settings. They share one cache.
 fn described(columns: &[Column], cache_bytes: usize) -> Vec<ColumnFamilyDescriptor> {
-    let cache = Cache::new_lru_cache(cache_bytes);
+    let mut cache = LruCacheOptions::default();
+    cache.set_capacity(cache_bytes);
+    cache.set_num_shard_bits(CACHE_PART_BITS);
+    let cache = Cache::new_lru_cache_opts(&cache);
     columns.iter().map(|column| ColumnFamilyDescriptor::new(column.name(), settings(*column, &cache))).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use std::{
     path::Path,
-    sync::{Mutex, MutexGuard, PoisonError, RwLock},
+    sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock},
 };
 
 use plenary_core::{Block, Digest, Seal, TreeHead, merkle};
@@ -17,20 +17,29 @@ use crate::{
     database::{Change, Database, Durability},
     error::{Cause, Error, Fault},
     page::{Evidence, Mention},
+    pinned::PinnedView,
     schema::{Column, Key},
+    trees::StoredTree,
     value,
-    view::{SlotNodes, View},
+    view::View,
 };
 
 /// A ledger on disk. One process has it at a time; its threads share it.
 pub struct Store {
-    database: Database,
+    database: Arc<Database>,
     ledger: Ledger,
     /// What the last commit led to; it moves once the block is on the disk.
-    head: RwLock<Head>,
+    head: RwLock<Tip>,
     states: StateCache,
     /// Held while something is written: a block must extend the head that it was checked against.
     writer: Mutex<()>,
+}
+
+#[derive(Clone, Copy)]
+struct Tip {
+    head: Head,
+    /// Whether the next block is being written, so that the database may be ahead of `head`.
+    is_moving: bool,
 }
 
 impl Store {
@@ -42,9 +51,9 @@ impl Store {
         let changes = batch::genesis(&database.reader()?, ledger, genesis)?;
         database.write(&changes, Durability::Synced)?;
         Ok(Self {
-            database,
+            database: Arc::new(database),
             ledger: ledger.clone(),
-            head: RwLock::new(genesis.head),
+            head: RwLock::new(Tip { head: genesis.head, is_moving: false }),
             states: StateCache::new(genesis.head.block),
             writer: Mutex::new(()),
         })
@@ -59,9 +68,9 @@ impl Store {
         check_head(&view, &ledger)?;
         drop(view);
         Ok(Self {
-            database,
+            database: Arc::new(database),
             ledger,
-            head: RwLock::new(head),
+            head: RwLock::new(Tip { head, is_moving: false }),
             states: StateCache::new(head.block),
             writer: Mutex::new(()),
         })
@@ -108,12 +117,21 @@ impl Store {
 
     /// What the ledger is after the last block that is on the disk.
     pub fn head(&self) -> Head {
-        *self.head.read().unwrap_or_else(PoisonError::into_inner)
+        self.head.read().unwrap_or_else(PoisonError::into_inner).head
     }
 
     /// The ledger as it is now, for as long as the view lives.
     pub fn view(&self) -> Result<View<'_>, Error> {
-        Ok(View::take(self.database.reader()?)?.with(&self.states))
+        // No block begins to be written while this is held.
+        let tip = self.head.read().unwrap_or_else(PoisonError::into_inner);
+        let (reader, Tip { head, is_moving }) = (self.database.reader()?, *tip);
+        drop(tip);
+        Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.states))
+    }
+
+    /// The ledger as it is now, to be kept while its head is cosigned.
+    pub fn pin(&self) -> Result<PinnedView, Error> {
+        PinnedView::take(&self.database)
     }
 
     /// Writes a block and all that it changes; on the disk when this returns.
@@ -139,9 +157,10 @@ impl Store {
         let view = self.view()?;
         let changes = batch::next(view.reader(), &view.head(), block, certificate, delta)?;
         drop(view);
+        self.head.write().unwrap_or_else(PoisonError::into_inner).is_moving = true;
         self.database.write(&changes, durability)?;
         self.states.advance(delta);
-        *self.head.write().unwrap_or_else(PoisonError::into_inner) = delta.head;
+        *self.head.write().unwrap_or_else(PoisonError::into_inner) = Tip { head: delta.head, is_moving: false };
         drop(writer);
         Ok(())
     }
@@ -156,7 +175,7 @@ impl Store {
         let view = self.view()?;
         check_is_head(&view, head)?;
         if view.checkpoint(head.size)?.is_none() {
-            let change = Change(Key::checkpoint(head.size), text.to_vec());
+            let change = Change::new(Key::checkpoint(head.size), text.to_vec());
             self.database.write(&[change], Durability::Later)?;
         }
         drop(writer);
@@ -168,7 +187,7 @@ impl Store {
     /// It is not synced, lest a validator that contradicts itself slow down the others: other nodes have it too.
     pub fn put_evidence(&self, evidence: &Evidence) -> Result<(), Error> {
         let writer = self.writer();
-        let change = Change(evidence.key(), evidence.bytes.clone());
+        let change = Change::new(evidence.key(), evidence.bytes.clone());
         self.database.write(&[change], Durability::Later)?;
         drop(writer);
         Ok(())
@@ -180,10 +199,10 @@ impl Store {
     pub fn put_mentions(&self, read: u64, mentions: &[Mention]) -> Result<(), Error> {
         let change = |mention: &Mention| {
             let key = Key::document(&mention.digest, mention.index);
-            Change(key, value::write_fate(mention.fate))
+            Change::new(key, value::write_fate(mention.fate))
         };
-        let mut changes: Vec<Change> = mentions.iter().map(change).collect();
-        changes.push(Change(Key::documents_read(), read.to_be_bytes().to_vec()));
+        let mut changes: Vec<Change<'_>> = mentions.iter().map(change).collect();
+        changes.push(Change::new(Key::documents_read(), read.to_be_bytes().to_vec()));
         let writer = self.writer();
         self.database.write(&changes, Durability::Later)?;
         drop(writer);
@@ -218,7 +237,7 @@ fn check_head(view: &View<'_>, ledger: &Ledger) -> Result<(), Error> {
     if view.log_head(head.log.size)? != head.log {
         return Err(Error::Unsound("the log's nodes do not lead to the head's root"));
     }
-    let slots = merkle::root(&SlotNodes(view.reader()), head.slots.size).map_err(Error::of_tree)?;
+    let slots = merkle::root(&StoredTree::slots(view.reader()), head.slots.size).map_err(Error::of_tree)?;
     if slots != head.slots.root {
         return Err(Error::Unsound("the slots' nodes do not lead to the head's root"));
     }

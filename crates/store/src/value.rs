@@ -6,6 +6,11 @@
 //! CRC-32C would be faster, but with four bytes one damage in 2^32 passes.
 //! It is no defence against a person who can write to the disk: the trees are.
 
+use std::{
+    collections::VecDeque,
+    sync::{Mutex, PoisonError},
+};
+
 use plenary_core::{BlockId, Chain, Digest, Header, Height, Moment, Subject, TreeHead, codec};
 use plenary_procedure::{
     execute::{Head, Slot},
@@ -22,12 +27,11 @@ const DOMAIN: &[u8] = b"plenary/store/v1";
 
 const CHECKSUM_BYTES: usize = 8;
 
-/// The bytes to store under `key`: the value and its checksum.
-pub(crate) fn with_checksum(key: &Key, value: &[u8]) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(value.len().saturating_add(CHECKSUM_BYTES));
+/// Makes `bytes` what is stored under `key`: the value and its checksum.
+pub(crate) fn with_checksum(key: &Key, value: &[u8], bytes: &mut Vec<u8>) {
+    bytes.clear();
     bytes.extend_from_slice(value);
     bytes.extend_from_slice(&checksum(key, value));
-    bytes
 }
 
 /// The value that was stored under `key`, if it still is what it was.
@@ -90,6 +94,30 @@ pub(crate) fn read_state(value: &[u8]) -> Option<SubjectState> {
     SubjectState::decode(value).ok()
 }
 
+/// The tiles that a reader has read last: a path takes up to four nodes from each, and paths meet near the root.
+#[derive(Default)]
+pub(crate) struct RecentTiles(Mutex<VecDeque<(Key, Vec<Digest>)>>);
+
+impl RecentTiles {
+    const MAX: usize = 16;
+
+    /// What `take` finds in the tile under `key`, which `read` gets unless it is here.
+    pub(crate) fn with<T>(
+        &self,
+        key: Key,
+        read: impl FnOnce(&Key) -> Result<Vec<Digest>, Error>,
+        take: impl FnOnce(&[Digest]) -> T,
+    ) -> Result<T, Error> {
+        let mut tiles = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = tiles.iter().position(|(other, _)| *other == key).and_then(|at| tiles.remove(at));
+        let tile = known.map_or_else(|| read(&key), |(_, tile)| Ok(tile))?;
+        let taken = take(&tile);
+        tiles.truncate(Self::MAX - 1);
+        tiles.push_front((key, tile));
+        Ok(taken)
+    }
+}
+
 /// A header and the index of its block's first entry.
 pub(crate) struct StoredHeader {
     pub(crate) first: u64,
@@ -130,6 +158,12 @@ pub(crate) fn read_head(value: &[u8]) -> Option<Head> {
 mod tests {
     use super::*;
     use crate::schema::Column;
+
+    fn with_checksum(key: &Key, value: &[u8]) -> Vec<u8> {
+        let mut stored = b"of the value before".to_vec();
+        super::with_checksum(key, value, &mut stored);
+        stored
+    }
 
     #[test]
     fn a_flipped_bit_is_seen() {

@@ -15,10 +15,12 @@ use plenary_procedure::execute::{self, Base, Ledger, Slot};
 
 use crate::{
     error::{Error, Fault},
+    runs::{self, List},
     schema::{Column, Key},
     store::Store,
+    trees::{self, StoredTree},
     value,
-    view::{LogNodes, View},
+    view::View,
 };
 
 /// What was read and found sound.
@@ -61,7 +63,6 @@ struct Walk<'v, 'a> {
     parent: BlockId,
     seal: Digest,
     links: u64,
-    log_nodes: u64,
     found: Verified,
 }
 
@@ -80,7 +81,6 @@ impl<'v, 'a> Walk<'v, 'a> {
             parent: genesis.head.block,
             seal: Digest::ZERO,
             links: 0,
-            log_nodes: 0,
             found: Verified::default(),
         })
     }
@@ -164,13 +164,15 @@ impl<'v, 'a> Walk<'v, 'a> {
     fn leaf(&mut self, index: u64) -> Result<(Vec<u8>, Digest), Error> {
         let entry = self.view.entry(index)?.ok_or_else(|| Error::corrupt(&Key::entry(index), Fault::Missing))?;
         let leaf = merkle::leaf_hash(&entry);
-        let mut tree = Tree::open(LogNodes(self.view.reader()), index);
+        let mut tree = Tree::open(StoredTree::log(self.view.reader()), index);
         tree.append(leaf).map_err(Error::of_tree)?;
         for (id, hash) in tree.changes() {
             if self.view.log_node(id.level, id.index)? != Some(*hash) {
-                return Err(Error::corrupt(&Key::log_node(id.level, id.index), Fault::Contradicts));
+                return Err(Error::corrupt(
+                    &StoredTree::log(self.view.reader()).key(id.level, id.index),
+                    Fault::Contradicts,
+                ));
             }
-            self.log_nodes = self.log_nodes.saturating_add(1);
         }
         self.found.entries = index.saturating_add(1);
         Ok((entry, leaf))
@@ -187,9 +189,10 @@ impl<'v, 'a> Walk<'v, 'a> {
             None => self.slot_tree.append(hash),
         };
         let slot = slot.map_err(|_| Error::Unsound("the slots make no tree"))?;
-        let key = Key::chain(slot, before.count);
-        if self.view.reader().need(&key, value::read_number)? != index {
-            return Err(Error::corrupt(&key, Fault::Contradicts));
+        let (list, position) =
+            if known.is_some() { (List::Chain(slot), before.count) } else { (List::Beginnings, slot) };
+        if list.read(self.view.reader(), position..position.saturating_add(1))? != [index] {
+            return Err(Error::corrupt(&list.key(position), Fault::Contradicts));
         }
         self.links = self.links.saturating_add(1);
         self.slots.insert(subject, Slot { index: slot, chain });
@@ -207,22 +210,22 @@ impl<'v, 'a> Walk<'v, 'a> {
             if self.view.slot(subject)? != Some(*slot) {
                 return Err(Error::corrupt(&Key::slot(subject), Fault::Contradicts));
             }
-            if self.view.slot_subject(slot.index)?.as_ref() != Some(subject) {
-                return Err(Error::corrupt(&Key::slot_name(slot.index), Fault::Contradicts));
-            }
         }
         let slot_nodes = std::mem::replace(&mut self.slot_tree, Tree::open(Nodes::new(), 0)).into_changes();
         for (id, hash) in &slot_nodes {
             if self.view.slot_node(id.level, id.index)? != Some(*hash) {
-                return Err(Error::corrupt(&Key::slot_node(id.level, id.index), Fault::Contradicts));
+                return Err(Error::corrupt(
+                    &StoredTree::slots(self.view.reader()).key(id.level, id.index),
+                    Fault::Contradicts,
+                ));
             }
         }
         self.found.subjects = u64::try_from(self.slots.len()).unwrap_or(u64::MAX);
-        self.columns(u64::try_from(slot_nodes.len()).unwrap_or(u64::MAX))
+        self.columns()
     }
 
     /// Reads every column and counts, so that nothing stands there that nothing accounts for.
-    fn columns(mut self, slot_nodes: u64) -> Result<Verified, Error> {
+    fn columns(mut self) -> Result<Verified, Error> {
         let Verified { blocks, entries, records, subjects, .. } = self.found;
         for column in Column::ALL {
             let mut count = 0_u64;
@@ -233,16 +236,16 @@ impl<'v, 'a> Walk<'v, 'a> {
                 if is_state && value::read_state(&bytes).is_none() {
                     return Err(Error::corrupt(&key, Fault::Malformed));
                 }
-                count = count.saturating_add(1);
+                count = count.saturating_add(if column == Column::Chains { runs::length(&bytes) } else { 1 });
                 last = Some(key);
             }
             let expected = match column {
                 Column::Meta => 4,
                 Column::Blocks | Column::Certificates => blocks.saturating_sub(1),
                 Column::Entries => entries,
-                Column::LogNodes => self.log_nodes,
-                Column::SlotNodes => slot_nodes,
-                Column::Slots | Column::SlotNames => subjects,
+                Column::LogNodes => trees::tiles(entries),
+                Column::SlotNodes => trees::tiles(subjects),
+                Column::Slots => subjects,
                 Column::Records => records,
                 Column::Chains => self.links,
                 Column::States | Column::Documents | Column::Evidence => count,

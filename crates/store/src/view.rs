@@ -13,7 +13,9 @@ use crate::{
     database::Reader,
     error::{Error, Fault},
     page::{ChainLink, Checkpoint, Entries, Evidence, Fate, Mention, PAGE_BYTES_MAX, Page},
+    runs::List,
     schema::{Column, Key},
+    trees::StoredTree,
     value::{self, StoredHeader},
 };
 
@@ -21,8 +23,7 @@ use crate::{
 ///
 /// Blocks that are committed meanwhile do not show. A view holds back the
 /// space of what is overwritten, so it should not live for longer than a query
-/// takes, or than a head takes to be cosigned: slot proofs exist only under
-/// the view's own head.
+/// takes.
 pub struct View<'a> {
     reader: Reader<'a>,
     head: Head,
@@ -32,7 +33,12 @@ pub struct View<'a> {
 impl<'a> View<'a> {
     pub(crate) fn take(reader: Reader<'a>) -> Result<Self, Error> {
         let head = reader.need(&Key::head(), value::read_head)?;
-        Ok(Self { reader, head, states: None })
+        Ok(Self::at(reader, head))
+    }
+
+    /// The view of a reader whose head is known.
+    pub(crate) const fn at(reader: Reader<'a>, head: Head) -> Self {
+        Self { reader, head, states: None }
     }
 
     pub(crate) fn with(self, states: &'a StateCache) -> Self {
@@ -166,10 +172,14 @@ impl<'a> View<'a> {
         let Some(slot) = self.slot(subject)? else {
             return Ok(page);
         };
-        for position in from..slot.chain.count {
-            let key = Key::chain(slot.index, position);
-            let link = ChainLink { position, index: self.reader.need(&key, value::read_number)? };
-            if page.is_full(limit, link) {
+        // One more tells where the next page begins.
+        let room = u64::try_from(Page::<ChainLink>::room(limit)).unwrap_or(u64::MAX);
+        let end = slot.chain.count.min(from.saturating_add(room).saturating_add(1));
+        let beginning = slot.index..slot.index.saturating_add(u64::from(from == 0));
+        let first = List::Beginnings.read(&self.reader, beginning)?;
+        let further = List::Chain(slot.index).read(&self.reader, from.max(1)..end)?;
+        for (index, position) in first.into_iter().chain(further).zip(from..end) {
+            if page.is_full(limit, ChainLink { position, index }) {
                 break;
             }
         }
@@ -236,35 +246,27 @@ impl<'a> View<'a> {
         Ok(page)
     }
 
-    /// Whose a slot is, if there is such a slot.
-    pub fn slot_subject(&self, slot: u64) -> Result<Option<Subject>, Error> {
-        if self.head.slots.size <= slot {
-            return Ok(None);
-        }
-        self.reader.need(&Key::slot_name(slot), value::read_subject).map(Some)
-    }
-
     /// The path that proves an entry to be in the log of `size` entries.
     pub fn inclusion_path(&self, index: u64, size: u64) -> Result<Vec<Digest>, Error> {
         self.check_size(size)?;
-        merkle::inclusion_path(&LogNodes(&self.reader), index, size).map_err(Error::of_tree)
+        merkle::inclusion_path(&StoredTree::log(&self.reader), index, size).map_err(Error::of_tree)
     }
 
     /// The path that proves the log of `new` entries to begin with the one of `old`.
     pub fn consistency_path(&self, old: u64, new: u64) -> Result<Vec<Digest>, Error> {
         self.check_size(new)?;
-        merkle::consistency_path(&LogNodes(&self.reader), old, new).map_err(Error::of_tree)
+        merkle::consistency_path(&StoredTree::log(&self.reader), old, new).map_err(Error::of_tree)
     }
 
     /// The path that proves a slot under the slots' root of this view's head.
     pub fn slot_path(&self, slot: u64) -> Result<Vec<Digest>, Error> {
-        merkle::inclusion_path(&SlotNodes(&self.reader), slot, self.head.slots.size).map_err(Error::of_tree)
+        merkle::inclusion_path(&StoredTree::slots(&self.reader), slot, self.head.slots.size).map_err(Error::of_tree)
     }
 
     /// The log's head when it had `size` entries.
     pub fn log_head(&self, size: u64) -> Result<TreeHead, Error> {
         self.check_size(size)?;
-        let root = merkle::root(&LogNodes(&self.reader), size).map_err(Error::of_tree)?;
+        let root = merkle::root(&StoredTree::log(&self.reader), size).map_err(Error::of_tree)?;
         Ok(TreeHead { size, root })
     }
 
@@ -341,33 +343,11 @@ impl Base for View<'_> {
     }
 
     fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        LogNodes(&self.reader).node(level, index)
+        StoredTree::log(&self.reader).node(level, index)
     }
 
     fn slot_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        SlotNodes(&self.reader).node(level, index)
-    }
-}
-
-/// The stored nodes of the log's tree.
-pub(crate) struct LogNodes<'a>(pub(crate) &'a Reader<'a>);
-
-impl TreeNodes for LogNodes<'_> {
-    type Error = Error;
-
-    fn node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        self.0.get(&Key::log_node(level, index), value::read_digest)
-    }
-}
-
-/// The stored nodes of the tree of slots.
-pub(crate) struct SlotNodes<'a>(pub(crate) &'a Reader<'a>);
-
-impl TreeNodes for SlotNodes<'_> {
-    type Error = Error;
-
-    fn node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        self.0.get(&Key::slot_node(level, index), value::read_digest)
+        StoredTree::slots(&self.reader).node(level, index)
     }
 }
 

@@ -213,3 +213,45 @@ fn documents_are_found_by_their_digests() {
     assert_eq!((page.items, page.next), (vec![digest(1)], Some(digest(255))));
     assert_eq!(view.documents(&digest(255), 1).unwrap().items, [digest(255)]);
 }
+
+/// Blocks of these sizes begin, fill and cross tiles and runs, and change slots in old tiles.
+#[test]
+fn trees_and_chains_are_whole_across_their_values() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    let (mut made, mut of_meeting) = (0, Vec::new());
+    for count in [1, 13, 130, 2, 129] {
+        let names: Vec<String> = (made..made + count).map(|number| format!("fg-dlt/contribution/{number}")).collect();
+        let again = format!("fg-dlt/contribution/{}", made / 2);
+        let mut plan: Vec<Vec<&str>> = names.iter().map(|name| vec![name.as_str(), MEETING]).collect();
+        plan.push(vec![&again]);
+        let (_, delta) = commit(&store, &plan.iter().map(Vec::as_slice).collect::<Vec<_>>());
+        of_meeting.extend((delta.first..).take(count));
+        made += count;
+    }
+    store.verify().unwrap();
+    let view = store.view().unwrap();
+    let (tree, size) = (memory(&view), view.head().log.size);
+    for index in 0..size {
+        assert_eq!(view.inclusion_path(index, size).unwrap(), merkle::inclusion_path(&tree, index, size).unwrap());
+    }
+    for from in 0..=of_meeting.len() + 1 {
+        let page = view.chain(&subject(MEETING), u64::try_from(from).unwrap(), 131).unwrap();
+        let found =
+            page.items.iter().chain(&page.next).map(|link| (usize::try_from(link.position).unwrap(), link.index));
+        assert!(found.eq(of_meeting.iter().copied().enumerate().skip(from).take(132)), "from {from}");
+    }
+}
+
+#[test]
+fn a_pinned_view_stays_as_it_was() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    let (_, delta) = commit(&store, &[&[MEETING]]);
+    let slot = delta.slots[&subject(MEETING)];
+    let (pinned, path) = (store.pin().unwrap(), store.view().unwrap().slot_path(slot.index).unwrap());
+    commit(&store, &[&[MEETING], &[GROUP]]);
+    drop(store);
+    assert_eq!((pinned.view().head(), pinned.view().slot(&subject(MEETING))), (delta.head, Ok(Some(slot))));
+    assert_eq!(pinned.view().slot_path(slot.index), Ok(path));
+}
