@@ -5,27 +5,29 @@
 /// Brackets in strings do not count. What is not JSON may come out either way;
 /// the parser that follows refuses it.
 pub(crate) fn exceeds(text: &[u8], limit: usize) -> bool {
-    let mut depth = 0_usize;
-    let mut in_string = false;
-    let mut escaped = false;
-    for byte in text {
-        match (in_string, byte) {
-            (true, _) if escaped => escaped = false,
-            (true, b'\\') => escaped = true,
-            (true, b'"') => in_string = false,
-            (true, _) => {}
-            (false, b'"') => in_string = true,
-            (false, b'[' | b'{') => {
-                depth = depth.saturating_add(1);
-                if limit < depth {
-                    return true;
-                }
-            }
-            (false, b']' | b'}') => depth = depth.saturating_sub(1),
-            (false, _) => {}
+    let (mut depth, mut rest) = (0_usize, text);
+    while let Some((byte, after)) = rest.split_first() {
+        rest = after;
+        match byte {
+            b'"' => rest = after_string(rest),
+            b'[' | b'{' if limit <= depth => return true,
+            b'[' | b'{' => depth = depth.saturating_add(1),
+            b']' | b'}' => depth = depth.saturating_sub(1),
+            _ => {}
         }
     }
     false
+}
+
+/// What follows a string that has begun.
+fn after_string(mut text: &[u8]) -> &[u8] {
+    loop {
+        match memchr::memchr2(b'"', b'\\', text).and_then(|at| text.get(at..)) {
+            Some([b'"', rest @ ..]) => return rest,
+            Some([_, _escaped, rest @ ..]) => text = rest,
+            Some(_) | None => return &[],
+        }
+    }
 }
 
 #[cfg(test)]

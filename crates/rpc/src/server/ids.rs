@@ -14,6 +14,9 @@ struct Identified<'a> {
 
 /// A call or a batch with texts for its negative ids, if it has any.
 pub(crate) fn hide(calls: &[u8]) -> Option<String> {
+    // Few bodies have a minus after a colon, and the others need not be parsed for this.
+    memchr::memchr_iter(b'-', calls)
+        .find(|at| calls.get(..*at).is_some_and(|it| it.trim_ascii_end().ends_with(b":")))?;
     replace(calls, |id| {
         id.strip_prefix('-').filter(|_| id.parse::<i64>().is_ok()).map(|digits| format!("{MARK}{digits}\""))
     })
