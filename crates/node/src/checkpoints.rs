@@ -1,7 +1,9 @@
 //! The checkpoints of the log: this node cosigns its heads, and keeps those that the others have cosigned, too.
 //!
 //! A head is cosigned after its block is on the disk, and only if the journal could
-//! take note of it. A checkpoint is kept once it has every line that the policy of
+//! take note of it. While blocks follow each other closely, not every head is: a later checkpoint covers it.
+//! All nodes then choose the same heads, by what stands in the blocks, since a quorum has to cosign one and the same.
+//! A checkpoint is kept once it has every line that the policy of
 //! its epoch demands. A cosigning key is deleted only when the closing checkpoint of
 //! its epoch stands in the ledger (`docs/decisions/0010-closing-checkpoints-are-records.md`).
 
@@ -10,10 +12,15 @@ pub(crate) mod cosigning;
 pub(crate) mod witness_requests;
 pub(crate) mod witnesses;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, VecDeque},
+    sync::Arc,
+};
 
-use plenary_core::{Checkpoint, Demand, Height, TreeHead, VerifiedRecord};
+use plenary_core::{Checkpoint, Demand, Height, Moment, TreeHead, VerifiedRecord};
 use plenary_net::{Handle, PeerName, Topic};
+use plenary_procedure::execute::{Base as _, Head};
+use plenary_store::PinnedView;
 use tracing::{debug, error};
 
 use self::{
@@ -29,6 +36,18 @@ use crate::{
     signer::Signer,
 };
 
+/// The first head in each such stretch of ledger time is cosigned at once.
+const STRETCH_MS: u64 = 250;
+
+/// So is every so-manyth, for a ledger whose time is not the clock's.
+const STRETCH_BLOCKS: u64 = 16;
+
+/// Any other head is cosigned once it has been the last for so long.
+const CALM_MS: u64 = 20;
+
+/// Heads that wait for their quorum.
+const AWAITED_MAX: usize = 4;
+
 /// The checkpoints of a node at work.
 pub(crate) struct Checkpoints {
     shared: Arc<Shared>,
@@ -42,6 +61,10 @@ pub(crate) struct Checkpoints {
     early: Option<Checkpoint>,
     /// The last head that each other node has cosigned.
     cosigned: BTreeMap<PeerName, TreeHead>,
+    /// When the last block was committed, while its head is not cosigned.
+    uncosigned: Option<Moment>,
+    /// The ledger at the heads that were chosen and have no checkpoint yet, the oldest first.
+    awaited: VecDeque<PinnedView>,
 }
 
 impl Checkpoints {
@@ -57,6 +80,8 @@ impl Checkpoints {
             is_deferred: false,
             early: None,
             cosigned: BTreeMap::new(),
+            uncosigned: None,
+            awaited: VecDeque::new(),
         })
     }
 
@@ -99,15 +124,47 @@ impl Checkpoints {
         signer.delete_retired_keys(&schedule)
     }
 
-    /// Cosigns the log's head, which has been committed, and says so.
-    pub(crate) fn cosign(&mut self, signer: &mut Signer) -> Result<(), NodeError> {
+    /// Takes note of a block that was committed; `parent` is the time of the one before, unless this node catches up.
+    pub(crate) fn committed(&mut self, signer: &mut Signer, parent: Option<Moment>) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Cosign);
         let here = self.shared.store.head();
         // Nodes that were faster have said so already.
         for (peer, _) in self.cosigned.iter().filter(|(_, theirs)| **theirs == here.log) {
             self.shared.status.heard_from(*peer, Some(here.height), clock::now());
         }
-        if signer.note_cosigned(here.log)? {
+        // An epoch's last head must not be passed over, and witnesses set a pace of their own.
+        let is_needed = self.shared.schedule().upcoming.is_some()
+            || self.cosignatures.closing().is_some()
+            || !self.cosignatures.demand(here.epoch).witnesses.is_empty();
+        if is_needed || parent.is_some_and(|parent| begins_stretch(parent, &here)) {
+            return self.cosign(signer);
+        }
+        self.uncosigned = Some(clock::now());
+        signer.note_head(here.log)
+    }
+
+    /// When the last head is to be cosigned, unless another block comes first.
+    pub(crate) fn due(&self) -> Option<Moment> {
+        self.uncosigned.map(|since| since.plus_ms(CALM_MS))
+    }
+
+    /// Cosigns it if that moment has come, or the clock was set back.
+    pub(crate) fn cosign_if_due(&mut self, signer: &mut Signer, now: Moment) -> Result<(), NodeError> {
+        let is_due = self.uncosigned.is_some_and(|since| now < since || since.plus_ms(CALM_MS) <= now);
+        if is_due { self.cosign(signer) } else { Ok(()) }
+    }
+
+    /// Cosigns the log's head, which has been committed, and says so.
+    fn cosign(&mut self, signer: &mut Signer) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Cosign);
+        let here = self.shared.store.head();
+        self.uncosigned = None;
+        self.awaited.retain(|awaited| awaited.view().head() != here);
+        self.awaited.drain(..self.awaited.len().saturating_sub(AWAITED_MAX - 1));
+        self.awaited.push_back(self.shared.store.pin()?);
+        signer.note_head(here.log)?;
+        signer.sync_guard()?;
+        if signer.has_journal() {
             self.say_cosigned(signer, here.log, here.epoch);
         }
         self.keep_complete()
@@ -125,7 +182,7 @@ impl Checkpoints {
         }
     }
 
-    /// Keeps the checkpoints that are complete: of the last head, and of the last head of an epoch.
+    /// Keeps the checkpoints that are complete: of the heads that were chosen, the last one, and the last of an epoch.
     fn keep_complete(&mut self) -> Result<(), NodeError> {
         let here = self.shared.store.head();
         if let Some(early) = self.early.take_if(|early| early.head.size <= here.log.size) {
@@ -133,7 +190,11 @@ impl Checkpoints {
             drop(self.receive_checkpoint(early)?);
         }
         let closing = self.cosignatures.closing();
-        for (epoch, head) in [Some((here.epoch, here.log)), closing].into_iter().flatten() {
+        let earlier = self.awaited.iter().map(|awaited| awaited.view().head()).filter(|head| *head != here);
+        // Witnesses are asked about the newest.
+        let earlier = earlier.filter(|head| self.cosignatures.demand(head.epoch).witnesses.is_empty());
+        let heads: Vec<_> = earlier.chain([here]).map(|head| (head.epoch, head.log)).chain(closing).collect();
+        for (epoch, head) in heads {
             let demand = self.cosignatures.demand(epoch);
             // Witnesses go on to an epoch once the ledger holds the close of the one before: a witness that
             // cosigns later heads cosigns that one no more.
@@ -158,8 +219,14 @@ impl Checkpoints {
         Ok(())
     }
 
-    fn keep(&self, checkpoint: &Checkpoint) -> Result<(), NodeError> {
-        Ok(self.shared.store.put_checkpoint(&checkpoint.head, checkpoint.to_string().as_bytes())?)
+    fn keep(&mut self, checkpoint: &Checkpoint) -> Result<(), NodeError> {
+        self.shared.store.put_checkpoint(&checkpoint.head, checkpoint.to_string().as_bytes())?;
+        while let Some(view) = self.awaited.pop_front_if(|it| it.view().head().log.size <= checkpoint.head.size) {
+            if view.view().head().log == checkpoint.head {
+                self.shared.cosigned.set(view);
+            }
+        }
+        Ok(())
     }
 
     /// Does again what may have got lost.
@@ -253,4 +320,9 @@ impl Checkpoints {
         }
         self.witnesses.ask()
     }
+}
+
+/// Whether a head is one that all nodes cosign, however soon the next follows.
+fn begins_stretch(parent: Moment, head: &Head) -> bool {
+    parent.as_ms() / STRETCH_MS < head.time.as_ms() / STRETCH_MS || head.height.as_u64().is_multiple_of(STRETCH_BLOCKS)
 }

@@ -30,11 +30,10 @@ pub(crate) struct MadeDossier {
     pub(crate) file: Vec<u8>,
 }
 
-/// Makes the dossier of `subject` at the newest head, which a quorum must have cosigned; none if it was never recorded.
+/// Makes the dossier of `subject` at a head that a quorum has cosigned since its last record; none if it has none.
 pub(crate) fn make(shared: &Shared, subject: &Subject, since: Option<u64>) -> Result<Option<MadeDossier>, ViewError> {
-    let view = shared.store.view().map_err(unreadable)?;
-    let checkpoint = view.checkpoint(view.head().log.size).map_err(unreadable)?.ok_or(ViewError::NotCosigned)?;
-    make_at(shared, &view, checkpoint.text, (subject, since))
+    let made = shared.read_cosigned(subject, |view, checkpoint| make_at(shared, view, checkpoint, (subject, since)));
+    made.map_err(unreadable)?.ok_or(ViewError::NotCosigned)?
 }
 
 fn make_at(
@@ -45,7 +44,12 @@ fn make_at(
 ) -> Result<Option<MadeDossier>, ViewError> {
     let older = match since {
         Some(size) => {
-            let older = view.checkpoint(size).map_err(unreadable)?.ok_or(ViewError::NotHeld)?;
+            // It may have been completed after the view was taken.
+            let older = shared.store.view().and_then(|now| now.checkpoint(size)).map_err(unreadable)?;
+            let older = older.ok_or(ViewError::NotHeld)?;
+            if view.head().log.size < size {
+                return Err(ViewError::NotCosigned);
+            }
             Some((older.text, size))
         }
         None => None,

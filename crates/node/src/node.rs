@@ -11,24 +11,29 @@ mod execution;
 mod inclusion;
 mod mempool;
 mod message_log;
+mod messages;
+mod outlines;
 mod record_gossip;
 pub(crate) mod rejoining;
 mod sync;
+#[cfg(test)]
+mod testing;
 mod timers;
+mod verification;
 
 use std::{collections::VecDeque, sync::Arc, time::Duration};
 
-use plenary_consensus::{CommitCertificate, Effect, Input, Message, Proposal, Replica, Round, wire};
-use plenary_core::{Block, CodecError, Height, RecordError, RecordFile, VerifiedRecord, record::id_of};
-use plenary_net::{Event as NetEvent, Events, Handle, MessageId, PeerName, Topic};
+use plenary_consensus::{CommitCertificate, Effect, Input, Message, Replica, Round};
+use plenary_core::{Block, Height, VerifiedRecord, record::type_of};
+use plenary_net::{Event as NetEvent, Events, Handle, PeerName};
 use plenary_procedure::{
     execute::{Base as _, Delta, ExecuteError, Trial},
+    record::RecordType,
     rules,
     state::Validators,
 };
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::View;
-use thiserror::Error;
 use tokio::{
     runtime,
     sync::{mpsc, watch},
@@ -40,28 +45,24 @@ use self::{
     beginning::{replica_config, replica_start},
     execution::BlockExecutor,
     mempool::Mempool,
+    messages::Arrival,
+    outlines::Outlines,
     record_gossip::{MESSAGE_BYTES_MAX, RecordGossip},
     rejoining::Rejoining,
     sync::BlockSync,
     timers::Timers,
+    verification::Verifiers,
 };
 use crate::{
     checkpoints::{
         Checkpoints,
-        cosigning::CosigningError,
         witnesses::{WitnessReply, Witnesses},
     },
     clock,
     error::NodeError,
     home::journal::Loss,
-    peers::{Peers, publish},
-    shared::{
-        Shared, Submit,
-        stages::Stage,
-        statement::Statement,
-        status::{ClockReading, Trouble},
-        submissions::Settled,
-    },
+    peers::Peers,
+    shared::{Shared, Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
     signer::Signer,
     validators::Schedule,
 };
@@ -75,9 +76,11 @@ enum Event {
     Net(Box<NetEvent>),
     /// A member sent a record.
     Submit(Box<Submit>),
+    /// Records of another node have been verified.
+    Verified,
     /// A witness has answered, or did not.
     Witness(Box<WitnessReply>),
-    /// A moment that the replica named, or that of housekeeping, has come.
+    /// A moment has come that the replica or another part waits for.
     Wake,
     /// The operator wants the node to stop.
     Stop,
@@ -89,20 +92,6 @@ pub(crate) struct Sources {
     pub(crate) submit: mpsc::Receiver<Submit>,
     pub(crate) witnesses: mpsc::Receiver<WitnessReply>,
     pub(crate) stop: watch::Receiver<bool>,
-}
-
-/// What is wrong with a message, a request or an answer of another node.
-#[derive(Debug, Error)]
-enum InvalidMessage {
-    /// It is not encoded as it must be.
-    #[error(transparent)]
-    Codec(#[from] CodecError),
-    /// It holds what is no record, or has no valid signature.
-    #[error(transparent)]
-    Record(#[from] RecordError),
-    /// It is no cosignature.
-    #[error(transparent)]
-    Cosignature(#[from] CosigningError),
 }
 
 /// A node at work.
@@ -118,6 +107,10 @@ pub(crate) struct Node {
     executor: BlockExecutor,
     mempool: Mempool,
     gossip: RecordGossip,
+    verifiers: Verifiers,
+    /// Messages whose records are being verified, the oldest first.
+    arrivals: VecDeque<Arrival>,
+    outlines: Outlines,
     sync: BlockSync,
     checkpoints: Checkpoints,
     peers: Peers,
@@ -132,14 +125,18 @@ impl Node {
         (replica, signer, rejoining): (Replica, Signer, Option<Rejoining>),
         witnesses: Witnesses,
     ) -> Result<Self, NodeError> {
+        let verifiers = Verifiers::start(&shared.stages)?;
         Ok(Self {
             replica,
             inputs: VecDeque::new(),
-            executor: BlockExecutor::new(Arc::clone(&shared), signer.validator()),
+            executor: BlockExecutor::new(Arc::clone(&shared), signer.validator(), verifiers.clone()),
             signer,
             rejoining,
             mempool: Mempool::default(),
             gossip: RecordGossip::new(net.clone()),
+            verifiers,
+            arrivals: VecDeque::new(),
+            outlines: Outlines::default(),
             sync: BlockSync::new(Arc::clone(&shared), net.clone(), runtime),
             checkpoints: Checkpoints::new(Arc::clone(&shared), net.clone(), witnesses)?,
             peers: Peers::new(Arc::clone(&shared), net.clone()),
@@ -166,14 +163,17 @@ impl Node {
                     let others = std::iter::from_fn(|| sources.submit.try_recv().ok()).take(SUBMITS_AT_ONCE);
                     self.on_submit(std::iter::once(*submit).chain(others).collect())?;
                 }
+                Event::Verified => self.take_arrivals(usize::MAX)?,
                 Event::Witness(reply) => self.checkpoints.receive_reply(&self.signer, &reply)?,
                 Event::Wake => self.on_wake()?,
                 Event::Stop => return Ok(()),
             }
-            self.carry_on()?;
+            // Before the replica, which may sync: the proposer waits for these.
             if sources.submit.is_empty() || self.gossip.is_full() {
                 self.gossip.send(clock::now());
             }
+            self.fill_in_outlines()?;
+            self.carry_on()?;
         }
     }
 
@@ -181,12 +181,14 @@ impl Node {
     async fn next(&self, sources: &mut Sources) -> Event {
         let now = clock::now();
         let Some(due) = self.timers.next(now) else { return Event::Wake };
-        let wake = self.gossip.due().map_or(due, |gossip| due.min(gossip));
+        let others = [self.gossip.due(), self.outlines.due(), self.checkpoints.due()];
+        let wake = others.into_iter().flatten().fold(due, Ord::min);
         // In no order, so that neither members nor other nodes can be kept from being heard.
         tokio::select! {
             _ = sources.stop.wait_for(|stop| *stop) => Event::Stop,
             event = sources.net.next() => event.map_or(Event::Stop, |event| Event::Net(Box::new(event))),
             Some(submit) = sources.submit.recv() => Event::Submit(Box::new(submit)),
+            () = self.verifiers.progress(), if !self.arrivals.is_empty() => Event::Verified,
             Some(reply) = sources.witnesses.recv() => Event::Witness(Box::new(reply)),
             () = sleep(Duration::from_millis(wake.ms_since(now))) => Event::Wake,
         }
@@ -282,22 +284,15 @@ impl Node {
         Ok(())
     }
 
-    fn send(&self, message: &Message) {
-        if let Message::Vote(_) = message {
-            self.shared.status.update(|status| status.voted = Some(clock::now()));
-        }
-        match wire::encode(message) {
-            // What does not get through is said again by the replica.
-            Ok(bytes) => publish(&self.net, Topic::Agreement, bytes),
-            Err(error) => error!(%error, "a message cannot be encoded"),
-        }
-    }
-
     fn commit(&mut self, block: &Block, certificate: &CommitCertificate) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Store);
         let delta = self.executor.finish(block, &mut self.mempool)?;
         let bytes = certificate.encode().map_err(|_| NodeError::Unsound("a certificate cannot be encoded"))?;
-        let begun = Instant::now();
+        if block.records.iter().any(|file| type_of(file) == Some(RecordType::DETERMINE.as_str())) {
+            self.shared.determined.send_replace(block.header.height);
+        }
+        self.signer.sync_guard()?;
+        let (begun, parent) = (Instant::now(), self.shared.store.head());
         self.shared.store.commit(block, &bytes, &delta)?;
         self.shared.counters.committed(&delta, begun.elapsed());
         let height = block.header.height;
@@ -317,7 +312,7 @@ impl Node {
         self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
         let fetched = self.sync.committed(height);
         self.follow_schedule(&delta)?;
-        self.checkpoints.cosign(&mut self.signer)?;
+        self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
         self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
@@ -363,6 +358,7 @@ impl Node {
         if self.timers.take_replica(now) {
             self.inputs.push_back(Input::Wake);
         }
+        self.checkpoints.cosign_if_due(&mut self.signer, now)?;
         if self.timers.take_housekeeping(now) { self.keep_house() } else { Ok(()) }
     }
 
@@ -425,6 +421,7 @@ impl Node {
     fn note_waiting(&self) {
         let waiting = self.mempool.len();
         self.shared.status.update(|status| status.waiting = waiting);
+        self.shared.note_waiting(waiting);
     }
 
     fn on_submit(&mut self, submits: Vec<Submit>) -> Result<(), NodeError> {
@@ -511,6 +508,7 @@ impl Node {
             NetEvent::Response { peer, id, bytes } => match self.sync.receive(peer, id, &bytes) {
                 Ok(None) => {}
                 Ok(Some((block, certificate))) => {
+                    self.executor.expect(std::iter::once(&block).chain(self.sync.fetched()), &self.mempool);
                     self.inputs.push_back(Input::Certified { block: Arc::new(block), certificate });
                 }
                 Err(error) => self.peers.report(peer, "answer", &error),
@@ -536,90 +534,5 @@ impl Node {
         self.gossip.add(self.mempool.reminders(Height::LAST, MESSAGE_BYTES_MAX));
         self.sync.connected(peer);
         Ok(())
-    }
-
-    fn on_message(&mut self, (topic, author): (Topic, PeerName), bytes: &[u8], id: MessageId) -> Result<(), NodeError> {
-        let valid = match topic {
-            Topic::Agreement => self.on_agreement(author, bytes),
-            Topic::Cosignatures => self.checkpoints.receive(author, bytes)?.map_err(InvalidMessage::from),
-            Topic::Records => self.on_records(author, bytes)?,
-        };
-        let answer = match valid {
-            Ok(()) => self.net.accept(id),
-            Err(why) => {
-                self.peers.report(author, topic.name(), &why);
-                self.net.reject(id)
-            }
-        };
-        if let Err(error) = answer {
-            debug!(%error, "a message was not passed on");
-        }
-        Ok(())
-    }
-
-    fn on_agreement(&mut self, author: PeerName, bytes: &[u8]) -> Result<(), InvalidMessage> {
-        let message = wire::decode(bytes)?;
-        message_log::write_down(&message);
-        let now = clock::now();
-        self.shared.status.heard_from(author, message.decided(), now);
-        match &message {
-            Message::Vote(_) => self.shared.status.update(|status| status.peer(author).voted = Some(now)),
-            // What is proposed again has the time of when it was proposed first.
-            Message::Proposal(Proposal { head, block }) if head.valid_round.is_none() && self.tells_time(block) => {
-                let clock = ClockReading { said: block.header.time, at: now, came: Instant::now() };
-                self.shared.status.update(|status| status.peer(author).clock = Some(clock));
-            }
-            Message::Proposal(_)
-            | Message::Bundle(_)
-            | Message::Commit(_)
-            | Message::DoubleSignRequest(_)
-            | Message::DoubleSignResponse(_) => {}
-        }
-        if !self.shared.status.is_disk_full() {
-            self.inputs.push_back(Input::Received(message));
-        }
-        Ok(())
-    }
-
-    /// Whether a block's time is its proposer's clock, and not only the least that it may be.
-    fn tells_time(&self, block: &Block) -> bool {
-        self.shared.store.head().time.plus_ms(1) < block.header.time
-    }
-
-    fn on_records(&mut self, author: PeerName, bytes: &[u8]) -> Result<Result<(), InvalidMessage>, NodeError> {
-        let _stage = self.shared.stages.enter(Stage::Receive);
-        let records = match RecordGossip::decode(bytes) {
-            Ok(records) => records,
-            Err(error) => return Ok(Err(error.into())),
-        };
-        let was_empty = self.mempool.is_empty();
-        let shared = Arc::clone(&self.shared);
-        let view = shared.store.view()?;
-        for bytes in &records {
-            let id = id_of(bytes);
-            if self.mempool.get(&id).is_none() {
-                let file = match RecordFile::parse(bytes) {
-                    Ok(file) => file,
-                    Err(error) => return Ok(Err(error.into())),
-                };
-                // A full mempool is no fault of the sender's; the record waits elsewhere.
-                let has_room = self.mempool.has_room_for_others(&file) && shared.holds_back(&file).is_none();
-                if !has_room || view.record_index(&id)?.is_some() {
-                    continue;
-                }
-                let record = match file.verify() {
-                    Ok(record) => record,
-                    Err(error) => return Ok(Err(error.into())),
-                };
-                if let Err(error) = self.mempool.insert(record, self.replica.height()) {
-                    debug!(%error, "a record was not kept");
-                }
-            }
-            self.mempool.sent_by(&id, author);
-        }
-        if was_empty || self.replica.round().is_none() {
-            self.offer_records()?;
-        }
-        Ok(Ok(()))
     }
 }

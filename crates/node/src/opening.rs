@@ -199,7 +199,7 @@ impl OpenedHome {
 }
 
 /// Whether a journal whose last cosigned head is `cosigned` is of an earlier time than the
-/// store: a head is cosigned as soon as it is stored, so only the last may be missing. With the first
+/// store: a head is noted before the next block is stored, so only the last may be missing. With the first
 /// block of a ledger, a validator has cosigned nothing.
 fn is_stale(cosigned: Option<TreeHead>, store: &Store) -> Result<bool, NodeError> {
     let last = store.head().height;

@@ -1,5 +1,6 @@
 //! What the loop shares with the threads and tasks beside it: the ledger, the schedule of validators, and how the node is.
 
+mod cosigned;
 pub(crate) mod counters;
 pub(crate) mod evidence;
 pub(crate) mod health;
@@ -16,23 +17,35 @@ use std::{
     collections::BTreeMap,
     net::SocketAddr,
     sync::{Arc, OnceLock, PoisonError, RwLock},
+    time::Duration,
 };
 
-use plenary_core::{Moment, Name, ValidatorKey, VerifiedRecord};
+use plenary_core::{Height, Moment, Name, ValidatorKey, VerifiedRecord};
 use plenary_net::{PEERS, Peer, PeerName};
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::Store;
-use tokio::sync::{mpsc, oneshot, watch};
+use tokio::{
+    sync::{mpsc, oneshot, watch},
+    time::timeout,
+};
 
 use crate::{
     clock,
     config::Config,
-    shared::{counters::Counters, stages::Stages, status::StatusCell, submissions::Submissions, watchdog::Watchdog},
+    shared::{
+        cosigned::LastCosigned, counters::Counters, stages::Stages, status::StatusCell, submissions::Submissions,
+        watchdog::Watchdog,
+    },
     validators::{Schedule, ValidatorSeat, changes::ValidatorChanges},
 };
 
 /// Records that members have sent and the loop has not looked at yet.
 const SUBMIT_QUEUE: usize = 4_096;
+
+/// While so many records wait, a member's is held up for a moment. To slow senders down costs nothing; to turn their
+/// records away costs as much as to verify them. It is less than other nodes keep, who thus have what a block names.
+const CROWDED: usize = 8_192;
+const HELD_UP_MAX: Duration = Duration::from_millis(500);
 
 /// A record that was sent in, and where to say what became of it.
 pub(crate) struct Submit {
@@ -66,6 +79,11 @@ pub(crate) struct Shared {
     pub(crate) growth: watch::Sender<u64>,
     /// What became of records.
     pub(crate) submissions: Submissions,
+    /// No later block holds a determination. It is set before that block is in the store.
+    pub(crate) determined: watch::Sender<Height>,
+    /// The ledger at its last checkpoint.
+    pub(crate) cosigned: LastCosigned,
+    is_crowded: watch::Sender<bool>,
     /// The key that this node signs blocks with when it has a seat, unless it only follows.
     signs: OnceLock<ValidatorKey>,
     schedule: RwLock<Arc<Schedule>>,
@@ -97,7 +115,10 @@ impl Shared {
             stages: Stages::default(),
             validator_changes: ValidatorChanges::default(),
             growth: watch::Sender::new(store.head().log.size),
+            determined: watch::Sender::new(store.head().height),
             submissions: Submissions::default(),
+            cosigned: LastCosigned::default(),
+            is_crowded: watch::Sender::new(false),
             store,
             signs: signs.map_or_else(OnceLock::new, OnceLock::from),
             schedule: RwLock::new(Arc::new(schedule)),
@@ -147,8 +168,17 @@ impl Shared {
         seat.map_or_else(|| key.to_hex(), |seat| seat.validator.name.to_string())
     }
 
+    /// Takes note of how many records wait.
+    pub(crate) fn note_waiting(&self, waiting: usize) {
+        let is_crowded = CROWDED <= waiting;
+        self.is_crowded.send_if_modified(|was| std::mem::replace(was, is_crowded) != is_crowded);
+    }
+
     /// Gives a record to the loop, and waits until it has looked at it.
     pub(crate) async fn submit(&self, record: VerifiedRecord) -> Result<Submission, ViewError> {
+        if *self.is_crowded.borrow() {
+            drop(timeout(HELD_UP_MAX, self.is_crowded.subscribe().wait_for(|is_crowded| !is_crowded)).await);
+        }
         let (answer, answered) = oneshot::channel();
         // A full queue is answered at once, so that nobody waits behind a flood.
         self.queue.try_send(Submit { record, answer }).map_err(|_| ViewError::Full)?;

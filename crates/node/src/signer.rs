@@ -110,13 +110,16 @@ impl Signer {
         Ok(self.journal.as_mut().map_or(Ok(()), JournalFile::sync)?)
     }
 
-    /// Writes down, lastingly, that a head is cosigned from now on; false if there is no journal for it.
+    /// Writes down that a head may be cosigned from now on; it counts once `sync` or `sync_guard` has returned.
     ///
     /// A validator that only observes for a while takes note, too, so that its journal stays of use.
-    pub(crate) fn note_cosigned(&mut self, head: TreeHead) -> Result<bool, NodeError> {
-        let Some(journal) = &mut self.journal else { return Ok(false) };
-        journal.cosigned(head)?;
-        Ok(true)
+    pub(crate) fn note_head(&mut self, head: TreeHead) -> Result<(), NodeError> {
+        Ok(self.journal.as_mut().map_or(Ok(()), |journal| journal.note(head))?)
+    }
+
+    /// Waits until the last head that was noted is on the disk: before it is cosigned, and before the next block is stored.
+    pub(crate) fn sync_guard(&mut self) -> Result<(), NodeError> {
+        Ok(self.journal.as_mut().map_or(Ok(()), JournalFile::sync_guard)?)
     }
 
     /// Signs nothing any more, also after the next start: then the journal is lost.

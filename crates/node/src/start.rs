@@ -106,7 +106,7 @@ async fn work(
     let (node, submit) = share(&opened, store, (schedule, entries), journal.trouble.clone())?;
     let shared = Arc::clone(&node.shared);
     let (office, mailer) = office::open(node.clone(), home, config, web.port())?;
-    let (net, mut events) = start_network(&opened, &shared)?;
+    let (_thread, net, mut events) = start_network(&opened, &shared)?;
     let requests = events.documents();
     let exchange =
         Arc::new(DocumentExchange::new(net.clone(), Arc::clone(&node.documents), node.clone(), Arc::clone(&office)));
@@ -226,7 +226,17 @@ fn start_tasks(
     tasks
 }
 
-fn start_network(opened: &OpenedHome, shared: &Shared) -> Result<(Handle, Events), NodeError> {
+/// The network's own thread, so that no vote waits for a member's request, and its tasks wake no other thread.
+struct NetworkThread(Option<runtime::Runtime>);
+
+impl Drop for NetworkThread {
+    fn drop(&mut self) {
+        // This is dropped in another runtime, where nothing may be waited for.
+        self.0.take().into_iter().for_each(runtime::Runtime::shutdown_background);
+    }
+}
+
+fn start_network(opened: &OpenedHome, shared: &Shared) -> Result<(NetworkThread, Handle, Events), NodeError> {
     let identity = Identity::from_secret(opened.keys.peer.to_bytes())?;
     let config = NetConfig {
         ledger: opened.ledger.id(),
@@ -234,7 +244,12 @@ fn start_network(opened: &OpenedHome, shared: &Shared) -> Result<(Handle, Events
         peers: shared.peers(),
         statement: Statement::own(shared.store.ledger().newest()).encode(),
     };
-    Ok(Network::start(&identity, config)?)
+    let runtime = runtime::Builder::new_multi_thread().worker_threads(1).thread_name("network").enable_all().build();
+    let thread = NetworkThread(Some(runtime.map_err(|_| NodeError::Ended)?));
+    let entered = thread.0.as_ref().map(runtime::Runtime::enter);
+    let (net, events) = Network::start(&identity, config)?;
+    drop(entered);
+    Ok((thread, net, events))
 }
 
 /// Starts the thread that owns the replica; what it ends with can be waited for.

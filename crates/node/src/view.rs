@@ -118,8 +118,8 @@ impl View for NodeView {
     fn peers(&self) -> Result<Vec<Peer>, ViewError> {
         let status = self.shared.status.get();
         let schedule = self.shared.schedule();
-        let peers = status.peers.into_iter().filter_map(|(peer, seen)| {
-            let known = schedule.known.iter().find(|seat| seat.peer == peer);
+        let peers = status.peers.iter().filter_map(|(peer, seen)| {
+            let known = schedule.known.iter().find(|seat| seat.peer == *peer);
             Some(Peer {
                 id: peer.to_string(),
                 validator: known.map(|seat| seat.validator.name.clone()),
@@ -274,18 +274,20 @@ impl View for NodeView {
     }
 
     fn slot_proof(&self, subject: &Subject) -> Result<Option<SlotView>, ViewError> {
-        let found = self.read(|view| {
+        if self.read(|view| view.slot(subject))?.is_none() {
+            return Ok(None);
+        }
+        let prove = |view: &plenary_store::View<'_>, checkpoint: Vec<u8>| {
             let Some(slot) = view.slot(subject)? else { return Ok(None) };
             let size = view.head().log.size;
-            let (Some(checkpoint), Some(last)) = (view.checkpoint(size)?, size.checked_sub(1)) else {
-                return Ok(Some(None));
-            };
+            let last = size.saturating_sub(1);
             let seal_path = InclusionProof { index: last, path: view.inclusion_path(last, size)? }.to_string();
             let (path, seal) = (view.slot_path(slot.index)?, view.entry(last)?.unwrap_or_default());
-            let checkpoint = String::from_utf8_lossy(&checkpoint.text).into_owned();
-            Ok(Some(Some(SlotView { slot, path, seal, seal_path, checkpoint })))
-        })?;
-        found.map(|proven| proven.ok_or(ViewError::NotCosigned)).transpose()
+            let checkpoint = String::from_utf8_lossy(&checkpoint).into_owned();
+            Ok(Some(SlotView { slot, path, seal, seal_path, checkpoint }))
+        };
+        let proven = self.shared.read_cosigned(subject, prove).map_err(unreadable)?;
+        proven.ok_or(ViewError::NotCosigned)?.map_err(unreadable)
     }
 
     fn changes(&self) -> Result<Vec<ChangeView>, ViewError> {
@@ -336,9 +338,8 @@ impl View for NodeView {
 
     fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission> {
         Box::pin(async move {
-            let status = self.shared.status.get();
             let at = self.shared.store.head().height;
-            if let Some((target, _)) = status.behind.filter(|(target, _)| *target > at) {
+            if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
                 return Err(ViewError::Syncing { at, target });
             }
             let (reachable, missing) = self.shared.reach();

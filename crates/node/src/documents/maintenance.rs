@@ -47,6 +47,9 @@ const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// Documents that are looked at in one look.
 const LOOK_MAX: usize = 1_000;
 
+/// Those of a sweep in a look that has found more new ones than this: they come first, and so do the blocks that name them.
+const BUSY_SWEEP_MAX: usize = 50;
+
 /// Parts of the log that are read in one look.
 const PARTS_MAX: usize = 10;
 
@@ -183,6 +186,7 @@ impl DocumentMaintenance {
         };
         let mut pending = BTreeMap::new();
         let mut found: BTreeSet<Digest> = documents.take_fresh(LOOK_MAX).into_iter().collect();
+        let part = if BUSY_SWEEP_MAX < found.len() { BUSY_SWEEP_MAX } else { LOOK_MAX };
         let shelf = &documents.shelf;
         found.extend(self.scrubber.go_on(shelf, clock::now()).map_err(|error| error.to_string())?);
         // What came in is missing no more; while it came, it may have been erased.
@@ -196,7 +200,7 @@ impl DocumentMaintenance {
             }
         }
         self.want_enclosed(&view).map_err(unreadable)?;
-        self.sweep_on(&view, may_attest.then_some(&mut pending))?;
+        self.sweep_on(&view, part, may_attest.then_some(&mut pending))?;
         Ok(pending.into_values().take(ATTESTATIONS_MAX).collect())
     }
 
@@ -215,13 +219,18 @@ impl DocumentMaintenance {
         Ok(())
     }
 
-    /// Goes on to the next part of all documents.
-    fn sweep_on(&mut self, view: &View<'_>, mut pending: Option<&mut PendingAttestations>) -> Result<(), String> {
+    /// Goes on to the next `part` of all documents.
+    fn sweep_on(
+        &mut self,
+        view: &View<'_>,
+        part: usize,
+        mut pending: Option<&mut PendingAttestations>,
+    ) -> Result<(), String> {
         let now = clock::now();
         if now < self.sweep.rests_until {
             return Ok(());
         }
-        let page = view.documents(&self.sweep.from, LOOK_MAX).map_err(|error| error.to_string())?;
+        let page = view.documents(&self.sweep.from, part).map_err(|error| error.to_string())?;
         let is_in_part = |digest: &Digest| self.sweep.from <= *digest && page.next.is_none_or(|next| *digest < next);
         self.sweep.wanted = self.wanted.iter().map(|wanted| wanted.digest).filter(is_in_part).collect();
         for digest in page.items {

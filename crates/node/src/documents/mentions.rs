@@ -62,13 +62,13 @@ pub(crate) fn named(line: &[u8]) -> Vec<(Digest, u64)> {
     const BYTES: &str = "{\"bytes\":";
     const DIGEST: &str = ",\"digest\":\"sha256:";
     let line = str::from_utf8(line).unwrap_or_default();
-    let document = |(at, _)| {
+    let document = |at| {
         let (before, after) = line.split_at_checked(at)?;
         let bytes = before.rsplit_once(BYTES)?.1.parse().ok()?;
         let digits = after.strip_prefix(DIGEST)?.split('"').next()?;
         Some((Digest::from_hex(digits)?, bytes))
     };
-    line.match_indices(DIGEST).filter_map(document).collect()
+    memchr::memmem::find_iter(line.as_bytes(), DIGEST).filter_map(document).collect()
 }
 
 /// What was read of the log at once.

@@ -18,7 +18,7 @@ use std::{
 };
 
 use plenary_core::{Digest, Height, Outcome, RecordEntry, RecordFile, Subject, record::type_of};
-use plenary_procedure::record::RecordType;
+use plenary_procedure::{execute::Base as _, record::RecordType};
 use plenary_rpc::view::ViewError;
 use plenary_store::Error as StoreError;
 use tokio::{sync::watch, task, time::sleep};
@@ -205,6 +205,9 @@ impl ApprovalArchiver {
         let view = self.shared.store.view()?;
         let mut last = self.looked;
         let mut approved = BTreeMap::new();
+        if *self.shared.determined.borrow() <= last {
+            return Ok((approved, last.max(view.head().height)));
+        }
         for _ in 0..BLOCKS_AT_ONCE {
             let Some(header) = last.next().map(|next| view.header(next)).transpose()?.flatten() else { break };
             last = header.height;

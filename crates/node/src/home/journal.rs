@@ -103,6 +103,10 @@ pub struct JournalFile {
     /// Whether the file may hold what is not on the disk: written since the last sync, or left in the page cache by
     /// an earlier process.
     unsynced: bool,
+    /// The same of the guard alone.
+    unsynced_guard: bool,
+    /// The head that the guard holds.
+    noted: Option<TreeHead>,
 }
 
 /// A journal as it was found.
@@ -168,7 +172,14 @@ impl JournalFile {
         let mut bytes = vec![0; usize::try_from(size).unwrap_or_default()];
         file.read_exact_at(&mut bytes, 0).map_err(io)?;
         let recovered = journal::recover(&bytes, owner, height).map_err(|error| lost(path, error))?;
-        let file = Self { path: path.to_path_buf(), file, writer: recovered.writer, unsynced: true };
+        let file = Self {
+            path: path.to_path_buf(),
+            file,
+            writer: recovered.writer,
+            unsynced: true,
+            unsynced_guard: true,
+            noted: recovered.cosigned,
+        };
         Ok(Opened { file, entries: recovered.entries, cosigned: recovered.cosigned })
     }
 
@@ -201,7 +212,7 @@ impl JournalFile {
             return Ok(());
         }
         self.file.sync_data().map_err(|error| self.io(error))?;
-        self.unsynced = false;
+        (self.unsynced, self.unsynced_guard) = (false, false);
         let note = match self.writer.synced() {
             Err(JournalError::Full) => {
                 self.grow()?;
@@ -215,9 +226,30 @@ impl JournalFile {
 
     /// Remembers a cosigned head, on the disk when this returns.
     pub fn cosigned(&mut self, head: TreeHead) -> Result<(), JournalFileError> {
+        self.note(head)?;
+        self.sync_guard()
+    }
+
+    /// Remembers a head, on the disk with the next sync: mostly that of a vote, so that it needs none of its own.
+    pub(crate) fn note(&mut self, head: TreeHead) -> Result<(), JournalFileError> {
+        if self.noted == Some(head) {
+            return Ok(());
+        }
+        // One of the guard's two slots must be whole on the disk while the other is written.
+        self.sync_guard()?;
         let write = self.writer.cosigned(head).map_err(|error| lost(&self.path, error))?;
         self.write(&write)?;
-        self.file.sync_data().map_err(|error| self.io(error))
+        (self.noted, self.unsynced_guard) = (Some(head), true);
+        Ok(())
+    }
+
+    /// Waits until the guard is on the disk.
+    pub(crate) fn sync_guard(&mut self) -> Result<(), JournalFileError> {
+        if self.unsynced_guard {
+            self.file.sync_data().map_err(|error| self.io(error))?;
+            self.unsynced_guard = false;
+        }
+        Ok(())
     }
 
     fn write(&self, write: &Write) -> Result<(), JournalFileError> {
@@ -352,7 +384,8 @@ mod tests {
         let entry = Entry::Timeout { round: Default::default(), kind: journal::TimeoutKind::Propose };
         let writer = journal::recover(&bytes, owner(1), one).unwrap().writer;
         let file = OpenOptions::new().read(true).write(true).open(&path).unwrap();
-        let mut journal = JournalFile { path: path.clone(), file, writer, unsynced: false };
+        let mut journal =
+            JournalFile { path: path.clone(), file, writer, unsynced: false, unsynced_guard: false, noted: None };
         for _ in 0..5 {
             journal.append(one, &entry).unwrap();
         }

@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use plenary_consensus::{Round, Verdict};
 use plenary_core::{
-    Block, BlockId, Digest, Height, Moment, RecordFile, ValidatorKey, VerifiedRecord, block::BLOCK_BYTES_MAX,
+    Block, BlockId, Height, Moment, RecordError, ValidatorKey, VerifiedRecord, block::LARGE_BLOCK_BYTES_MAX,
     record::id_of,
 };
 use plenary_procedure::{
@@ -16,7 +16,11 @@ use tracing::warn;
 use crate::{
     clock,
     error::NodeError,
-    node::{inclusion, mempool::Mempool},
+    node::{
+        inclusion,
+        mempool::Mempool,
+        verification::{Batch, Verifiers},
+    },
     shared::{Shared, stages::Stage, submissions::Settled},
 };
 
@@ -30,12 +34,45 @@ pub(crate) struct BlockExecutor {
     validator: ValidatorKey,
     /// What executing the blocks of this height came to.
     deltas: BTreeMap<BlockId, Delta>,
+    verifiers: Verifiers,
+    /// The records of the blocks that were fetched last, verified while earlier ones are executed.
+    ahead: BTreeMap<BlockId, BlockRecords>,
+}
+
+/// The records of a block, while those are verified that do not wait here.
+struct BlockRecords {
+    /// In the block's order; none in the place of each that is verified.
+    waiting: Vec<Option<VerifiedRecord>>,
+    others: Arc<Batch>,
+}
+
+impl BlockRecords {
+    fn begin(block: &Block, mempool: &Mempool, verifiers: &Verifiers) -> Self {
+        // An id does not cover signatures.
+        let find = |bytes: &Vec<u8>| mempool.get(&id_of(bytes)).filter(|it| it.file().bytes() == bytes).cloned();
+        let waiting: Vec<_> = block.records.iter().map(find).collect();
+        let others = block.records.iter().zip(&waiting).filter(|(_, found)| found.is_none());
+        let others = Batch::of(others.map(|(bytes, _)| bytes.clone()));
+        verifiers.begin(&others);
+        Self { waiting, others }
+    }
+
+    /// All records in the block's order; `verified` is shown those that did not wait.
+    fn finish(self, verified: impl FnMut(&VerifiedRecord)) -> Result<Vec<VerifiedRecord>, RecordError> {
+        let mut others = self.others.finish()?.into_iter().inspect(verified);
+        Ok(self.waiting.into_iter().filter_map(|found| found.or_else(|| others.next())).collect())
+    }
 }
 
 impl BlockExecutor {
     /// Nothing was executed yet; `validator` proposes this node's blocks.
-    pub(crate) const fn new(shared: Arc<Shared>, validator: ValidatorKey) -> Self {
-        Self { shared, validator, deltas: BTreeMap::new() }
+    pub(crate) const fn new(shared: Arc<Shared>, validator: ValidatorKey, verifiers: Verifiers) -> Self {
+        Self { shared, validator, deltas: BTreeMap::new(), verifiers, ahead: BTreeMap::new() }
+    }
+
+    /// Has the records of fetched blocks verified ahead, in the place of those that were fetched before.
+    pub(crate) fn expect<'a>(&mut self, blocks: impl Iterator<Item = &'a Block>, mempool: &Mempool) {
+        self.ahead = blocks.map(|block| (block.id(), BlockRecords::begin(block, mempool, &self.verifiers))).collect();
     }
 
     /// Whether one of the waiting records can be taken, so that a height may begin.
@@ -91,7 +128,7 @@ impl BlockExecutor {
             proposed.map_err(NodeError::from_execute)
         };
         let enough = self.shared.schedule().at(height).set.some_correct();
-        let mut proposal = propose(&mempool.candidates(height, enough, BLOCK_BYTES_MAX))?;
+        let mut proposal = propose(&mempool.candidates(height, enough, LARGE_BLOCK_BYTES_MAX))?;
         if !round.is_late() {
             return Ok(proposal);
         }
@@ -143,34 +180,15 @@ impl BlockExecutor {
     }
 
     /// What a block comes to on the ledger as it is; none if it is refused.
-    fn execute(&self, block: &Block, mempool: &mut Mempool) -> Result<Option<Delta>, NodeError> {
-        let ids: Vec<Digest> = block.records.iter().map(|bytes| id_of(bytes)).collect();
-        let here = self.shared.store.head().height;
-        // A block may be here before its records; they are on their way, and are verified once.
-        let mut fresh = BTreeMap::new();
-        for (id, bytes) in ids.iter().zip(&block.records) {
-            if known(mempool, id, bytes).is_some() {
-                continue;
+    fn execute(&mut self, block: &Block, mempool: &mut Mempool) -> Result<Option<Delta>, NodeError> {
+        let records = match self.records_of(block, mempool) {
+            Ok(records) => records,
+            Err(error) => {
+                warn!(height = %block.header.height, %error, "a proposed block holds a malformed record");
+                return Ok(None);
             }
-            let _stage = self.shared.stages.enter(Stage::Receive);
-            match RecordFile::parse(bytes).and_then(RecordFile::verify) {
-                Ok(record) => {
-                    let has_room =
-                        mempool.has_room_for_others(record.file()) && self.shared.holds_back(record.file()).is_none();
-                    if !has_room || mempool.insert(record.clone(), here.next().unwrap_or(here)).is_err() {
-                        fresh.insert(*id, record);
-                    }
-                }
-                Err(error) => {
-                    warn!(height = %block.header.height, %error, "a proposed block holds a malformed record");
-                    return Ok(None);
-                }
-            }
-        }
-        let mempool = &*mempool;
-        let find = |(id, bytes): (&Digest, &Vec<u8>)| fresh.get(id).or_else(|| known(mempool, id, bytes));
-        let records: Option<Vec<&VerifiedRecord>> = ids.iter().zip(&block.records).map(find).collect();
-        let Some(records) = records else { return Ok(None) };
+        };
+        let records: Vec<&VerifiedRecord> = records.iter().collect();
         let view = self.shared.store.view()?;
         match execute::execute(self.shared.store.ledger(), &view, block, &records) {
             Ok(delta) => Ok(Some(delta)),
@@ -187,6 +205,20 @@ impl BlockExecutor {
         }
     }
 
+    fn records_of(&mut self, block: &Block, mempool: &mut Mempool) -> Result<Vec<VerifiedRecord>, RecordError> {
+        let _stage = self.shared.stages.enter(Stage::Receive);
+        if let Some(records) = self.ahead.remove(&block.id()) {
+            return records.finish(|_| ());
+        }
+        // A block may be here before its records; they are on their way, and are verified once.
+        BlockRecords::begin(block, mempool, &self.verifiers).finish(|record| {
+            if mempool.has_room_for_others(record.file()) && self.shared.holds_back(record.file()).is_none() {
+                // It may wait already under other signatures.
+                mempool.insert(record.clone(), block.header.height).ok();
+            }
+        })
+    }
+
     /// Keeps what a block comes to until one of this height is committed, but not for ever more blocks.
     fn keep(&mut self, id: BlockId, delta: Delta) {
         if self.deltas.len() >= DELTAS_MAX {
@@ -195,9 +227,4 @@ impl BlockExecutor {
         }
         self.deltas.insert(id, delta);
     }
-}
-
-/// The record `id` if it waits here with these very bytes, so that its signatures are verified already.
-fn known<'a>(mempool: &'a Mempool, id: &Digest, bytes: &[u8]) -> Option<&'a VerifiedRecord> {
-    mempool.get(id).filter(|record| record.file().bytes() == bytes)
 }

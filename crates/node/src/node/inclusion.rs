@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use plenary_consensus::ValidatorSet;
-use plenary_core::{Block, Digest, Moment, VerifiedRecord, block::BLOCK_BYTES_MAX};
-use plenary_procedure::execute::{Base, Delta, ExecuteError, Ledger, Trial};
+use plenary_core::{Block, Digest, Moment, VerifiedRecord};
+use plenary_procedure::execute::{self, Base, Delta, ExecuteError, Ledger, Trial};
 
 use crate::node::mempool::{BLOCKS_UNTIL_FIRST, BLOCKS_UNTIL_OVERDUE, BLOCKS_YOUNGER, Mempool};
 
@@ -57,7 +57,8 @@ pub(crate) fn leaves_out<B: Base>(
 ) -> Result<bool, ExecuteError<B::Error>> {
     let (height, enough) = (block.header.height, set.some_correct());
     let youngest = delta.records.keys().map(|id| mempool.waited(id, height)).min().unwrap_or(u64::MAX);
-    let room = BLOCK_BYTES_MAX.saturating_sub(OVERHEAD).saturating_sub(block.records.iter().map(Vec::len).sum());
+    let bytes_max = execute::block_bytes_max(ledger, base, block.header.time)?;
+    let room = bytes_max.saturating_sub(OVERHEAD).saturating_sub(block.records.iter().map(Vec::len).sum());
     let much_younger = youngest.saturating_add(BLOCKS_YOUNGER).saturating_add(1);
     let blocks = if room == 0 { BLOCKS_UNTIL_OVERDUE.max(much_younger) } else { BLOCKS_UNTIL_OVERDUE };
     let is_passed_over = |record: &&VerifiedRecord| {
@@ -71,7 +72,7 @@ pub(crate) fn leaves_out<B: Base>(
     let mut bytes = 0_usize;
     let overdue = mempool.overdue(height, BLOCKS_UNTIL_OVERDUE, enough).take_while(|record| {
         bytes = bytes.saturating_add(record.file().bytes().len());
-        bytes <= BLOCK_BYTES_MAX
+        bytes <= bytes_max
     });
     let mut trial = Trial::open(ledger, base, block.header.time)?;
     let in_order: BTreeMap<u64, &Digest> = delta.records.iter().map(|(id, index)| (*index, id)).collect();
@@ -92,13 +93,12 @@ mod tests {
     use ed25519_dalek::SigningKey;
     use plenary_core::{
         Authority, Clock, Genesis, GenesisValidator, Height, MemberKey, Moment, Name, Object, Record, Signer,
-        ValidatorKey, VerifiedRecord,
+        ValidatorKey, VerifiedRecord, block::BLOCK_BYTES_MAX,
     };
-    use plenary_net::PeerName;
-    use plenary_procedure::execute;
     use plenary_store::Store;
 
     use super::*;
+    use crate::node::testing::peer;
 
     fn secret(seed: u8) -> SigningKey {
         SigningKey::from_bytes(&[seed; 32])
@@ -191,8 +191,7 @@ mod tests {
         let id = record.file().id();
         mempool.insert(record, Height::new(since).unwrap()).unwrap();
         for seed in 0..senders {
-            let key = secret(seed.saturating_add(1)).verifying_key().to_bytes();
-            mempool.sent_by(&id, PeerName::of_key(&key).unwrap());
+            mempool.sent_by(&id, peer(seed.saturating_add(1)));
         }
     }
 

@@ -61,7 +61,7 @@ struct PendingRecord {
     /// The height that was to be decided when it came in.
     since: Height,
     /// The nodes that have sent it, this one apart.
-    senders: BTreeSet<PeerName>,
+    senders: Vec<PeerName>,
 }
 
 /// The waiting records.
@@ -102,7 +102,7 @@ impl Mempool {
         queue.insert(arrival, id);
         self.lasting = self.lasting.min(record.file().record().expires);
         self.arrivals.insert(arrival, id);
-        self.records.insert(id, PendingRecord { record, signer, arrival, since: height, senders: BTreeSet::new() });
+        self.records.insert(id, PendingRecord { record, signer, arrival, since: height, senders: Vec::new() });
         self.bytes = bytes;
         Ok(())
     }
@@ -113,7 +113,12 @@ impl Mempool {
     pub(crate) fn has_room_for_others(&self, file: &RecordFile) -> bool {
         let signer = file.record().signers.first().map(|signer| &signer.who);
         let of_signer = signer.and_then(|signer| self.queues.get(signer)).map_or(0, BTreeMap::len);
-        self.records.len() < RECORDS_MAX / 2 && self.bytes < BYTES_MAX / 2 && of_signer < RECORDS_PER_SIGNER_MAX / 2
+        self.has_room_for_any() && of_signer < RECORDS_PER_SIGNER_MAX / 2
+    }
+
+    /// Whether that may be so, whoever has signed the record.
+    pub(crate) fn has_room_for_any(&self) -> bool {
+        self.records.len() < RECORDS_MAX / 2 && self.bytes < BYTES_MAX / 2
     }
 
     /// Lets a record go, if it is here.
@@ -129,11 +134,14 @@ impl Mempool {
         }
     }
 
-    /// Takes note that the node `sender` has the record, too.
-    pub(crate) fn sent_by(&mut self, id: &Digest, sender: PeerName) {
-        if let Some(pending) = self.records.get_mut(id) {
-            pending.senders.insert(sender);
+    /// Takes note that the node `sender` has the record, too; false if it does not wait here.
+    pub(crate) fn sent_by(&mut self, id: &Digest, sender: PeerName) -> bool {
+        let Some(pending) = self.records.get_mut(id) else { return false };
+        if !pending.senders.contains(&sender) {
+            pending.senders.reserve_exact(1);
+            pending.senders.push(sender);
         }
+        true
     }
 
     /// The records that this node should remind the others of, the longest
@@ -248,25 +256,8 @@ impl PendingRecord {
 
 #[cfg(test)]
 mod tests {
-    use ed25519_dalek::SigningKey;
-    use plenary_core::{Object, Record, Signer};
-
     use super::*;
-
-    fn record(who: &str, number: u64) -> VerifiedRecord {
-        let moment = |text| Moment::parse(text).unwrap();
-        let record = Record {
-            at: moment("2017-06-07T00:00:00Z"),
-            body: Object::from_iter([("number".to_owned(), number.into())]),
-            expires: moment("2017-06-08T00:00:00Z"),
-            group: None,
-            ledger: Digest::ZERO,
-            signed: moment("2017-06-07T00:00:00Z"),
-            signers: vec![Signer { role: Name::parse("participant").unwrap(), who: Name::parse(who).unwrap() }],
-            record_type: "test".into(),
-        };
-        record.sign([&SigningKey::from_bytes(&[1; 32])]).unwrap().verify().unwrap()
-    }
+    use crate::node::testing::{peer, record};
 
     fn height(height: u64) -> Height {
         Height::new(height).unwrap()
@@ -318,8 +309,6 @@ mod tests {
 
     #[test]
     fn a_record_that_others_have_too_and_blocks_pass_by_becomes_overdue() {
-        let peer =
-            |seed: u8| PeerName::of_key(&SigningKey::from_bytes(&[seed; 32]).verifying_key().to_bytes()).unwrap();
         let mut mempool = Mempool::default();
         let [late, lonely, young] = [record("z", 1), record("y", 1), record("a", 1)];
         mempool.insert(late.clone(), height(3)).unwrap();

@@ -61,11 +61,15 @@ impl RecordGossip {
     /// Sends what is there, unless the last message was sent just before and more may come in.
     pub(crate) fn send(&mut self, now: Moment) {
         let is_early = self.sent <= now && now.ms_since(self.sent) < PAUSE_MS;
-        if self.outgoing.is_empty() || (is_early && !self.is_full()) {
-            return;
+        if !is_early || self.is_full() {
+            self.flush(now);
         }
-        self.sent = now;
+    }
+
+    /// Sends what is there.
+    pub(crate) fn flush(&mut self, now: Moment) {
         while !self.outgoing.is_empty() {
+            self.sent = now;
             let mut bytes = 0_usize;
             let fits = |record: &&Vec<u8>| {
                 bytes = bytes.saturating_add(record.len()).saturating_add(8);

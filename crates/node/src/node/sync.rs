@@ -144,6 +144,11 @@ impl BlockSync {
         }
     }
 
+    /// The blocks of the last answer that are still to come.
+    pub(crate) fn fetched(&self) -> impl Iterator<Item = &Block> {
+        self.fetched.iter().map(|(block, _)| block)
+    }
+
     /// Asks another peer after a request has failed.
     pub(crate) fn request_failed(&mut self, peer: PeerName, id: QueryId, reason: RequestFailure) {
         if self.asked.take_if(|(asked, _)| *asked == id).is_some() {

@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
 
@@ -147,12 +147,12 @@ impl Status {
 
 /// A status that one thread writes and others read.
 #[derive(Default)]
-pub(crate) struct StatusCell(Mutex<Status>);
+pub(crate) struct StatusCell(Mutex<Arc<Status>>);
 
 impl StatusCell {
     /// The status as it is now.
-    pub(crate) fn get(&self) -> Status {
-        self.lock().clone()
+    pub(crate) fn get(&self) -> Arc<Status> {
+        Arc::clone(&self.lock())
     }
 
     /// Whether there is too little room to go on writing.
@@ -162,7 +162,7 @@ impl StatusCell {
 
     /// Writes something down.
     pub(crate) fn update(&self, write: impl FnOnce(&mut Status)) {
-        write(&mut self.lock());
+        write(Arc::make_mut(&mut self.lock()));
     }
 
     /// Another node has connected.
@@ -201,7 +201,7 @@ impl StatusCell {
         });
     }
 
-    fn lock(&self) -> MutexGuard<'_, Status> {
+    fn lock(&self) -> MutexGuard<'_, Arc<Status>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

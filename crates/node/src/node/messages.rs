@@ -1,0 +1,232 @@
+//! What the loop does with the messages of other nodes, and how its own leave.
+
+use std::sync::Arc;
+
+use plenary_consensus::{Input, Message, Proposal, wire};
+use plenary_core::{Block, CodecError, Height, RecordError, VerifiedRecord, record::id_of};
+use plenary_net::{MessageId, PeerName, Topic};
+use plenary_procedure::execute::Base as _;
+use thiserror::Error;
+use tokio::time::Instant;
+use tracing::{debug, error};
+
+use super::{Node, message_log, outlines::OutlineMessage, record_gossip::RecordGossip, verification::Batch};
+use crate::{
+    checkpoints::cosigning::CosigningError,
+    clock,
+    error::NodeError,
+    peers::publish,
+    shared::{stages::Stage, status::ClockReading},
+};
+
+/// Messages whose records are being verified; with one more, the loop helps.
+const ARRIVALS_MAX: usize = 16;
+
+/// What is wrong with a message of another node.
+#[derive(Debug, Error)]
+enum InvalidMessage {
+    /// It is not encoded as it must be.
+    #[error(transparent)]
+    Codec(#[from] CodecError),
+    /// It holds what is no record, or has no valid signature.
+    #[error(transparent)]
+    Record(#[from] RecordError),
+    /// It is no cosignature.
+    #[error(transparent)]
+    Cosignature(#[from] CosigningError),
+}
+
+/// A message of records, while those that are new here are verified.
+pub(super) struct Arrival {
+    author: PeerName,
+    id: MessageId,
+    records: Arc<Batch>,
+    /// The last block when they were found to be new.
+    after: Height,
+}
+
+impl Node {
+    /// Sends a message of the replica to all others. What does not get through, it says again.
+    pub(super) fn send(&mut self, message: &Message) {
+        if let Message::Vote(_) = message {
+            self.shared.status.update(|status| status.voted = Some(clock::now()));
+        }
+        if let Message::Proposal(proposal) = message
+            && self.net.is_linked()
+            && let Some(outline) = self.outlines.of(proposal)
+        {
+            self.gossip.flush(clock::now());
+            return self.send_over_link(None, outline.encode());
+        }
+        match wire::encode(message) {
+            Ok(bytes) => publish(&self.net, Topic::Agreement, bytes),
+            Err(error) => error!(%error, "a message cannot be encoded"),
+        }
+    }
+
+    fn send_over_link(&self, to: Option<PeerName>, encoded: Result<Vec<u8>, CodecError>) {
+        match encoded.map(|bytes| self.net.send(to, Topic::Agreement, bytes)) {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => debug!(%error, "a message was not sent"),
+            Err(error) => error!(%error, "a message cannot be encoded"),
+        }
+    }
+
+    pub(super) fn on_message(
+        &mut self,
+        (topic, author): (Topic, PeerName),
+        bytes: &[u8],
+        id: MessageId,
+    ) -> Result<(), NodeError> {
+        let valid = match topic {
+            Topic::Agreement => self.on_agreement(author, bytes, &id),
+            Topic::Cosignatures => self.checkpoints.receive(author, bytes)?.map_err(InvalidMessage::from),
+            Topic::Records => match RecordGossip::decode(bytes) {
+                Ok(files) => return self.on_records(author, files, id),
+                Err(error) => Err(error.into()),
+            },
+        };
+        self.judge_message((topic, author), id, valid);
+        Ok(())
+    }
+
+    /// Lets a message be passed on, or has its author cut off.
+    fn judge_message(&mut self, (topic, author): (Topic, PeerName), id: MessageId, valid: Result<(), InvalidMessage>) {
+        let answer = match valid {
+            Ok(()) => self.net.accept(id),
+            Err(why) => {
+                self.peers.report(author, topic.name(), &why);
+                self.net.reject(id)
+            }
+        };
+        if let Err(error) = answer {
+            debug!(%error, "a message was not passed on");
+        }
+    }
+
+    fn on_agreement(&mut self, author: PeerName, bytes: &[u8], id: &MessageId) -> Result<(), InvalidMessage> {
+        match OutlineMessage::decode(bytes).filter(|_| id.is_direct()).transpose()? {
+            Some(OutlineMessage::Outline(outline)) => self.outlines.add(author, outline, clock::now()),
+            Some(OutlineMessage::Want(block)) => {
+                if let Some(proposal) = self.outlines.whole_for(author, block) {
+                    self.send_over_link(Some(author), wire::encode(&Message::Proposal(proposal)));
+                }
+            }
+            None => self.hear(author, wire::decode(bytes)?),
+        }
+        Ok(())
+    }
+
+    /// Hands the replica the proposals whose outlines can be filled in, and asks for those that cannot.
+    pub(super) fn fill_in_outlines(&mut self) -> Result<(), NodeError> {
+        for is_last_try in [false, true] {
+            if !self.outlines.is_waiting() {
+                return Ok(());
+            }
+            if is_last_try {
+                self.take_arrivals(0)?;
+            }
+            for (author, proposal) in self.outlines.fill_in(&self.mempool, self.replica.height()) {
+                self.hear(author, Message::Proposal(proposal));
+            }
+        }
+        for (peer, want) in self.outlines.take_overdue(clock::now()) {
+            debug!(%peer, "a proposal names records that are not here");
+            self.send_over_link(Some(peer), want.encode());
+        }
+        Ok(())
+    }
+
+    fn hear(&mut self, author: PeerName, message: Message) {
+        message_log::write_down(&message);
+        let now = clock::now();
+        self.shared.status.heard_from(author, message.decided(), now);
+        match &message {
+            Message::Vote(_) => self.shared.status.update(|status| status.peer(author).voted = Some(now)),
+            // What is proposed again has the time of when it was proposed first.
+            Message::Proposal(Proposal { head, block }) if head.valid_round.is_none() && self.tells_time(block) => {
+                let clock = ClockReading { said: block.header.time, at: now, came: Instant::now() };
+                self.shared.status.update(|status| status.peer(author).clock = Some(clock));
+            }
+            Message::Proposal(_)
+            | Message::Bundle(_)
+            | Message::Commit(_)
+            | Message::DoubleSignRequest(_)
+            | Message::DoubleSignResponse(_) => {}
+        }
+        if !self.shared.status.is_disk_full() {
+            self.inputs.push_back(Input::Received(message));
+        }
+    }
+
+    /// Whether a block's time is its proposer's clock, and not only the least that it may be.
+    fn tells_time(&self, block: &Block) -> bool {
+        self.shared.store.head().time.plus_ms(1) < block.header.time
+    }
+
+    /// Has the records of a message verified that are new here.
+    fn on_records(&mut self, author: PeerName, files: Vec<Vec<u8>>, id: MessageId) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Receive);
+        let shared = Arc::clone(&self.shared);
+        let view = shared.store.view()?;
+        let mut new = Vec::with_capacity(files.len());
+        for file in files {
+            let record = id_of(&file);
+            // A full mempool is no fault of the sender's; the record waits elsewhere.
+            let is_wanted = !self.mempool.sent_by(&record, author) && self.mempool.has_room_for_any();
+            if is_wanted && view.record_index(&record)?.is_none() {
+                new.push(file);
+            }
+        }
+        let arrival = Arrival { author, id, records: Batch::of(new), after: view.head().height };
+        if !self.verifiers.begin(&arrival.records) {
+            return self.take_arrival(arrival);
+        }
+        self.arrivals.push_back(arrival);
+        self.take_arrivals(ARRIVALS_MAX)
+    }
+
+    /// Takes in the messages that are verified, and helps with the oldest until no more than `most` are left.
+    pub(super) fn take_arrivals(&mut self, most: usize) -> Result<(), NodeError> {
+        loop {
+            let is_pressing = most < self.arrivals.len();
+            let Some(arrival) = self.arrivals.pop_front_if(|arrival| is_pressing || arrival.records.is_done()) else {
+                return Ok(());
+            };
+            self.take_arrival(arrival)?;
+        }
+    }
+
+    fn take_arrival(&mut self, Arrival { author, id, records, after }: Arrival) -> Result<(), NodeError> {
+        let _stage = self.shared.stages.enter(Stage::Receive);
+        let was_empty = self.mempool.is_empty();
+        let valid = match records.finish() {
+            Ok(records) => Ok(self.let_wait(records, author, after)?),
+            Err(error) => Err(error.into()),
+        };
+        self.judge_message((Topic::Records, author), id, valid);
+        if was_empty || self.replica.round().is_none() {
+            self.offer_records()?;
+        }
+        Ok(())
+    }
+
+    /// Keeps the records of `author` that there is room for, unless a block has taken them since `after`.
+    fn let_wait(&mut self, records: Vec<VerifiedRecord>, author: PeerName, after: Height) -> Result<(), NodeError> {
+        let view = (after != self.shared.store.head().height).then(|| self.shared.store.view()).transpose()?;
+        for record in records {
+            let (id, file) = (record.file().id(), record.file());
+            let is_taken = view.as_ref().map(|view| view.record_index(&id)).transpose()?.flatten().is_some();
+            if !is_taken
+                && self.mempool.has_room_for_others(file)
+                && self.shared.holds_back(file).is_none()
+                && let Err(error) = self.mempool.insert(record, self.replica.height())
+            {
+                debug!(%error, "a record was not kept");
+            }
+            self.mempool.sent_by(&id, author);
+        }
+        self.note_waiting();
+        Ok(())
+    }
+}

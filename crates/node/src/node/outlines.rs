@@ -1,0 +1,243 @@
+//! Proposals in outline: the header, and the records' ids in the place of their bytes, which the others have already.
+//!
+//! An id does not cover signatures. The header does, by the SHA-256 of each whole file, so an outline becomes a
+//! proposal only of the very bytes that were proposed; the replica never hears of one that lacks any. Who cannot fill
+//! an outline in asks its sender for the whole, and a proposal that is repeated goes whole to everybody.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use plenary_consensus::{Proposal, ProposalHead};
+use plenary_core::{
+    Block, BlockId, CodecError, Digest, Header, Height, Moment, block::LARGE_BLOCK_BYTES_MAX, codec, record::id_of,
+};
+use plenary_net::PeerName;
+use serde::{Deserialize, Serialize};
+
+use crate::node::mempool::Mempool;
+
+/// The first byte of these messages, with which none of the replica's begins.
+const KIND: u8 = 128;
+
+/// The longest of them: the ids of a full block of the smallest records.
+const MESSAGE_BYTES_MAX: usize = 128 * 1_024;
+
+/// A block of so few records goes whole: they are new, and may reach a node after it.
+const WHOLE_RECORDS_MAX: usize = 8;
+
+/// How long missing records are waited for before the whole proposal is asked for.
+const PATIENCE_MS: u64 = 30;
+
+/// What nodes say over links about proposals.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum OutlineMessage {
+    Outline(Box<Outline>),
+    /// "Send me the whole proposal of this block."
+    Want(BlockId),
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Outline {
+    head: ProposalHead,
+    header: Header,
+    records: Vec<Digest>,
+}
+
+impl OutlineMessage {
+    pub(crate) fn encode(&self) -> Result<Vec<u8>, CodecError> {
+        Ok([&[KIND], codec::encode::<MESSAGE_BYTES_MAX, Self>(self)?.as_slice()].concat())
+    }
+
+    /// Reads one; none if the bytes are a message of another kind.
+    pub(crate) fn decode(bytes: &[u8]) -> Option<Result<Self, CodecError>> {
+        bytes.strip_prefix(&[KIND]).map(codec::decode::<MESSAGE_BYTES_MAX, Self>)
+    }
+}
+
+/// This node's last proposal, and the outlines of others that wait for their records.
+#[derive(Default)]
+pub(crate) struct Outlines {
+    /// With the peers that were sent all of it.
+    own: Option<(Proposal, BTreeSet<PeerName>)>,
+    /// The last one of each peer.
+    waiting: BTreeMap<PeerName, Waiting>,
+}
+
+struct Waiting {
+    outline: Box<Outline>,
+    /// How many of its first records were found.
+    found: usize,
+    since: Moment,
+}
+
+impl Outlines {
+    /// The outline to send for a proposal, unless it should go whole.
+    pub(crate) fn of(&mut self, proposal: &Proposal) -> Option<OutlineMessage> {
+        let Proposal { head, block } = proposal;
+        let is_repeated = head.valid_round.is_some() || self.own.as_ref().is_some_and(|(own, _)| own.head == *head);
+        if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX {
+            return None;
+        }
+        self.own = Some((proposal.clone(), BTreeSet::new()));
+        let records = block.records.iter().map(|file| id_of(file)).collect();
+        Some(OutlineMessage::Outline(Box::new(Outline { head: head.clone(), header: block.header.clone(), records })))
+    }
+
+    /// The proposal that `peer` wants; each gets it once.
+    pub(crate) fn whole_for(&mut self, peer: PeerName, block: BlockId) -> Option<Proposal> {
+        let (own, served) = self.own.as_mut().filter(|(own, _)| own.head.block == block)?;
+        served.insert(peer).then(|| own.clone())
+    }
+
+    pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>, now: Moment) {
+        self.waiting.insert(peer, Waiting { outline, found: 0, since: now });
+    }
+
+    pub(crate) fn is_waiting(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    /// The proposals whose records are all here by now, with their senders. Those before `height` are given up.
+    pub(crate) fn fill_in(&mut self, mempool: &Mempool, height: Height) -> Vec<(PeerName, Proposal)> {
+        let mut whole = Vec::new();
+        self.waiting.retain(|peer, waiting| {
+            if waiting.outline.head.height < height {
+                return false;
+            }
+            let rest = waiting.outline.records.iter().skip(waiting.found);
+            waiting.found = waiting.found.saturating_add(rest.take_while(|id| mempool.get(id).is_some()).count());
+            let proposal = (waiting.found == waiting.outline.records.len()).then(|| waiting.outline.filled_in(mempool));
+            proposal.flatten().map(|proposal| whole.push((*peer, proposal))).is_none()
+        });
+        whole
+    }
+
+    /// When the first one has waited long enough.
+    pub(crate) fn due(&self) -> Option<Moment> {
+        self.waiting.values().map(|waiting| waiting.since.plus_ms(PATIENCE_MS)).min()
+    }
+
+    /// Gives up those that have, for the questions to ask instead.
+    pub(crate) fn take_overdue(&mut self, now: Moment) -> Vec<(PeerName, OutlineMessage)> {
+        // The clock may have been set back.
+        let is_over = |since: Moment| now < since || since.plus_ms(PATIENCE_MS) <= now;
+        let overdue = self.waiting.extract_if(.., |_, waiting| is_over(waiting.since));
+        overdue.map(|(peer, waiting)| (peer, OutlineMessage::Want(waiting.outline.head.block))).collect()
+    }
+}
+
+impl Outline {
+    /// The proposal, if the files that wait here under these ids are the ones that the header names.
+    fn filled_in(&self, mempool: &Mempool) -> Option<Proposal> {
+        let files: Vec<_> = self.records.iter().map(|id| Some(mempool.get(id)?.file())).collect::<Option<_>>()?;
+        let bytes: usize = files.iter().map(|file| file.bytes().len()).sum();
+        let digest = Block::digest_of_files(files.iter().map(|file| file.digest()));
+        if LARGE_BLOCK_BYTES_MAX < bytes || digest != self.header.records {
+            return None;
+        }
+        let records = files.iter().map(|file| file.bytes().to_vec()).collect();
+        let block = Arc::new(Block { header: self.header.clone(), records });
+        Some(Proposal { head: self.head.clone(), block }).filter(Proposal::is_coherent)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use ed25519_dalek::SigningKey;
+    use plenary_consensus::{Round, Signature};
+    use plenary_core::{TreeHead, ValidatorKey, VerifiedRecord};
+
+    use super::*;
+    use crate::node::testing::{peer, record};
+
+    const HEIGHT: Height = Height::new(5).unwrap();
+    const NOW: Moment = Moment::from_ms(1_000).unwrap();
+
+    fn proposal(records: &[VerifiedRecord]) -> Proposal {
+        let records: Vec<_> = records.iter().map(|record| record.file().bytes().to_vec()).collect();
+        let (author, tree) =
+            (ValidatorKey::of(&SigningKey::from_bytes(&[1; 32])), TreeHead { size: 0, root: Digest::ZERO });
+        let header = Header {
+            version: Header::VERSION,
+            ledger: Digest::ZERO,
+            height: HEIGHT,
+            time: NOW,
+            proposer: author,
+            parent: BlockId::from_digest(Digest::ZERO),
+            epoch: 0,
+            policy: Digest::ZERO,
+            log: tree,
+            slots: tree,
+            records: Block::digest_of(&records),
+        };
+        let (block, signature) = (header.id(), Signature::from_bytes([0; 64]));
+        let head = ProposalHead { height: HEIGHT, round: Round::FIRST, valid_round: None, block, author, signature };
+        Proposal { head, block: Arc::new(Block { header, records }) }
+    }
+
+    /// A node that has got the outline of `proposal` from the first peer.
+    fn having(proposal: &Proposal) -> Outlines {
+        let bytes = Outlines::default().of(proposal).unwrap().encode().unwrap();
+        let Some(Ok(OutlineMessage::Outline(outline))) = OutlineMessage::decode(&bytes) else { panic!("no outline") };
+        let mut outlines = Outlines::default();
+        outlines.add(peer(1), outline, NOW);
+        outlines
+    }
+
+    fn waiting(records: &[VerifiedRecord]) -> Mempool {
+        let mut mempool = Mempool::default();
+        records.iter().for_each(|record| mempool.insert(record.clone(), HEIGHT).unwrap());
+        mempool
+    }
+
+    fn records(count: u64) -> Vec<VerifiedRecord> {
+        (0..count).map(|number| record("a", number)).collect()
+    }
+
+    #[test]
+    fn an_outline_is_a_proposal_once_every_record_is_here() {
+        let records = records(12);
+        let mut outlines = having(&proposal(&records));
+        assert_eq!(outlines.fill_in(&waiting(&records[..11]), HEIGHT), []);
+        assert_eq!(outlines.take_overdue(NOW.plus_ms(PATIENCE_MS - 1)), []);
+        assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), proposal(&records))]);
+        assert_eq!(outlines.due(), None);
+    }
+
+    #[test]
+    fn the_same_line_under_another_signature_is_not_what_was_proposed() {
+        let mut records = records(12);
+        let proposal = proposal(&records);
+        let other = records[3].file().record().sign([&SigningKey::from_bytes(&[2; 32])]).unwrap().verify().unwrap();
+        assert_eq!(other.file().id(), records[3].file().id());
+        records[3] = other;
+        let mut outlines = having(&proposal);
+        assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), []);
+        let wanted = (peer(1), OutlineMessage::Want(proposal.head.block));
+        assert_eq!(outlines.take_overdue(outlines.due().unwrap()), [wanted]);
+    }
+
+    #[test]
+    fn an_outline_makes_no_proposal_that_could_not_be_sent_whole() {
+        let one = record("a", 0);
+        let too_many = vec![one.clone(); LARGE_BLOCK_BYTES_MAX / one.file().bytes().len() + 1];
+        assert_eq!(having(&proposal(&too_many)).fill_in(&waiting(&[one]), HEIGHT), []);
+        let records = records(12);
+        let mut of_another_block = proposal(&records);
+        of_another_block.head.block = BlockId::from_digest(Digest::ZERO);
+        assert_eq!(having(&of_another_block).fill_in(&waiting(&records), HEIGHT), []);
+    }
+
+    #[test]
+    fn small_and_repeated_proposals_go_whole_and_a_peer_is_answered_once() {
+        let (mut outlines, large) = (Outlines::default(), proposal(&records(9)));
+        assert_eq!(outlines.of(&proposal(&records(8))), None);
+        assert!(outlines.of(&large).is_some());
+        assert_eq!(outlines.of(&large), None);
+        assert_eq!(outlines.whole_for(peer(1), BlockId::from_digest(Digest::ZERO)), None);
+        let answers = [1, 1, 2].map(|seed| outlines.whole_for(peer(seed), large.head.block).is_some());
+        assert_eq!(answers, [true, false, true]);
+    }
+}

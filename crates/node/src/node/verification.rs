@@ -1,0 +1,137 @@
+//! Record files that other nodes have sent, read and verified beside the loop.
+//!
+//! Workers only get ahead of the loop: once it needs a batch, it does what is left of that itself. So nothing waits
+//! for a worker that has not begun, and what a file comes to does not depend on who looked at it.
+
+use std::{
+    num::NonZero,
+    sync::{
+        Arc, Mutex, OnceLock, PoisonError,
+        atomic::{AtomicUsize, Ordering},
+        mpsc,
+    },
+    thread,
+};
+
+use plenary_core::{RecordError, RecordFile, VerifiedRecord};
+use tokio::sync::Notify;
+
+use crate::{
+    error::NodeError,
+    shared::stages::{Stage, Stages},
+};
+
+/// The most workers: more would wait for the loop, which executes what they have verified.
+const WORKERS_MAX: usize = 8;
+
+/// Batches that wait for a worker: the blocks of an answer, each for several.
+const QUEUE: usize = 1_024;
+
+/// The files that are worth waking a worker for, and another one.
+const FIRST_WORKER: usize = 4;
+const FURTHER_WORKER: usize = 128;
+
+type Verified = Result<VerifiedRecord, RecordError>;
+
+/// Files, and what they have come to so far.
+pub(crate) struct Batch {
+    files: Vec<(Vec<u8>, OnceLock<Verified>)>,
+    /// The first file that nobody has taken.
+    next: AtomicUsize,
+}
+
+impl Batch {
+    pub(crate) fn of(files: impl IntoIterator<Item = Vec<u8>>) -> Arc<Self> {
+        let files = files.into_iter().map(|bytes| (bytes, OnceLock::new())).collect();
+        Arc::new(Self { files, next: AtomicUsize::new(0) })
+    }
+
+    pub(crate) fn is_done(&self) -> bool {
+        self.files.iter().rev().all(|(_, verified)| verified.get().is_some())
+    }
+
+    /// All records in their order, or what is wrong with the first file that is none.
+    pub(crate) fn finish(&self) -> Result<Vec<VerifiedRecord>, RecordError> {
+        self.work();
+        self.files.iter().map(|(bytes, verified)| verified.get_or_init(|| verify(bytes)).clone()).collect()
+    }
+
+    fn work(&self) {
+        while let Some((bytes, verified)) = self.files.get(self.next.fetch_add(1, Ordering::Relaxed)) {
+            verified.get_or_init(|| verify(bytes));
+        }
+    }
+}
+
+fn verify(bytes: &[u8]) -> Verified {
+    RecordFile::parse(bytes)?.verify()
+}
+
+/// The workers, which end when the last of these is dropped.
+#[derive(Clone)]
+pub(crate) struct Verifiers {
+    queue: mpsc::SyncSender<Arc<Batch>>,
+    workers: usize,
+    progress: Arc<Notify>,
+}
+
+impl Verifiers {
+    pub(crate) fn start(stages: &Stages) -> Result<Self, NodeError> {
+        let workers = thread::available_parallelism().map_or(1, NonZero::get).min(WORKERS_MAX);
+        let (queue, waiting) = mpsc::sync_channel::<Arc<Batch>>(QUEUE);
+        let (waiting, progress) = (Arc::new(Mutex::new(waiting)), Arc::new(Notify::new()));
+        for _ in 0..workers {
+            let (waiting, progress, stages) = (Arc::clone(&waiting), Arc::clone(&progress), stages.clone());
+            let next = move || waiting.lock().unwrap_or_else(PoisonError::into_inner).recv().ok();
+            let work = move || {
+                for batch in std::iter::from_fn(next) {
+                    let _stage = stages.enter(Stage::Receive);
+                    batch.work();
+                    progress.notify_one();
+                }
+            };
+            thread::Builder::new().name("verify".into()).spawn(work).map_err(|_| NodeError::Ended)?;
+        }
+        Ok(Self { queue, workers, progress })
+    }
+
+    /// Has workers begin with a batch; false if it is too small for that, or they have too much to do.
+    pub(crate) fn begin(&self, batch: &Arc<Batch>) -> bool {
+        let files = batch.files.len();
+        let wanted = if files < FIRST_WORKER { 0 } else { files.div_ceil(FURTHER_WORKER).min(self.workers) };
+        0 < (0..wanted).filter(|_| self.queue.try_send(Arc::clone(batch)).is_ok()).count()
+    }
+
+    /// Waits until a worker has done its part of a batch.
+    pub(crate) async fn progress(&self) {
+        self.progress.notified().await;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::node::testing::record;
+
+    #[tokio::test]
+    async fn a_batch_comes_to_the_same_whoever_works_on_it() {
+        let verifiers = Verifiers::start(&Stages::default()).unwrap();
+        let records: Vec<_> = (0..300).map(|number| record("a", number)).collect();
+        let files = || records.iter().map(|record| record.file().bytes().to_vec());
+        let (alone, helped, left) = (Batch::of(files()), Batch::of(files()), Batch::of(files()));
+        assert!(!alone.is_done() && verifiers.begin(&helped) && verifiers.begin(&left));
+        assert_eq!((alone.finish().as_ref(), helped.finish().as_ref()), (Ok(&records), Ok(&records)));
+        while !left.is_done() {
+            verifiers.progress().await;
+        }
+        assert_eq!(left.finish().as_ref(), Ok(&records));
+    }
+
+    #[test]
+    fn one_wrong_signature_spoils_a_batch() {
+        let [one, two] = [1, 2].map(|number| record("a", number));
+        let forged = [one.file().line(), &two.file().bytes()[two.file().line().len()..]].concat();
+        let result = Batch::of([two.file().bytes().to_vec(), forged]).finish();
+        assert!(matches!(result, Err(RecordError::Signature { number: 1, .. })), "{result:?}");
+    }
+}
