@@ -17,7 +17,7 @@ use crate::{
     people::participant,
     record::{Capacity, MeetingRefusal, RecordRefusal, Refusal, misstated},
     rules,
-    state::{Contribution, ContributionRegister, Deliverable, Standing, Visibility, Word},
+    state::{Contribution, ContributionRegister, Deliverable, Reports, Standing, Visibility, Word},
     values::{Document, Edition, Label, Number, Pid, Text, Title},
 };
 
@@ -278,6 +278,10 @@ fn count_of(act: &mut Act<'_>, sources: &[Text<Name>]) -> Result<(), Stop> {
     for source in sources {
         let count = register.sources.entry(source.clone()).or_default();
         *count = count.saturating_add(1);
+    }
+    // No source is ever taken off, so one that a report does not show now is shown by none to come.
+    while act.since(Edition::Two) && Reports::SHOWN_MAX < register.sources.len() {
+        register.sources.pop_last();
     }
     act.put(subject, register);
     Ok(())

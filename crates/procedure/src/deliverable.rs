@@ -25,6 +25,7 @@ pub mod call;
 pub mod challenge;
 pub mod determination;
 pub mod extension;
+mod notes;
 pub mod objection;
 pub mod position;
 pub mod proposal;

@@ -1,7 +1,5 @@
 //! Meetings: their notice, their deadlines, and whether they are open.
 
-use std::collections::BTreeSet;
-
 use plenary_core::{Date, Finding};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,7 +9,7 @@ use crate::{
     act::{Act, Stop, clock, definition::record_types},
     record::{Capacity, GroupRefusal, MeetingRefusal, RecordRefusal, Refusal},
     rules::{self, rule::Rule},
-    state::{Meeting, MeetingKind, MeetingList, Participation, Start, WaiverReason, correction::granting},
+    state::{Meeting, MeetingKind, Participation, Start, WaiverReason, correction::granting},
     values::{Deadline, Document, Label, Text, Title, Zone, fields::in_order},
 };
 
@@ -28,6 +26,7 @@ pub mod event;
 pub mod first_meeting;
 pub mod lateness;
 pub mod lifetime;
+pub(crate) mod list;
 pub mod minutes;
 pub mod plan;
 pub mod registration;
@@ -140,25 +139,10 @@ pub(crate) fn announce(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     lifetime::find_lifetime(act, meeting.ends.0)?;
     cancellation::take_up(act, &body.takes_up, &body.meeting)?;
-    change_list(act, |list| list.insert(body.meeting.clone()))?;
+    list::add(act, &body.meeting)?;
     act.find(&rules::R54, Finding::Met, [("number", body.meeting.to_string().into())]);
     act.give_number(body.meeting.0.as_str());
     act.put(subject, meeting);
-    Ok(())
-}
-
-/// Changes the list of meetings; the record joins its chain.
-pub(crate) fn change_list(
-    act: &mut Act<'_>,
-    change: impl FnOnce(&mut BTreeSet<Text<Label>>) -> bool,
-) -> Result<(), Stop> {
-    let subject = act.subject("meetings")?;
-    let mut list = act.load::<MeetingList>(&subject)?.unwrap_or_default();
-    change(&mut list.meetings);
-    if MeetingList::MAX < list.meetings.len() {
-        return Err(RecordRefusal::Full(subject).into());
-    }
-    act.put(subject, list);
     Ok(())
 }
 

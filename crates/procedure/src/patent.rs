@@ -11,6 +11,7 @@ use crate::{
 };
 
 pub mod disclosure;
+mod general;
 pub mod supersession;
 
 /// The most disclosures about one text.

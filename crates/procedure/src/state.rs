@@ -26,9 +26,9 @@ pub use self::{
     },
     correction::{CorrectionLine, Corrections, FieldPath, Grant, Rescission, Voided, WaiverReason},
     deliverable::{
-        Call, CallMode, CallStanding, Challenge, ChallengeGround, ChallengeResult, ChallengeStanding, Deliverable,
-        DeliverableKind, DeliverableRegister, DeliverableStanding, Issue, Objection, ObjectionStanding, PositionState,
-        PositionValue, Proposal, ProposalRegister, ProposalStanding, Replaced,
+        Call, CallMode, CallNotes, CallStanding, Challenge, ChallengeGround, ChallengeResult, ChallengeStanding,
+        Deliverable, DeliverableKind, DeliverableRegister, DeliverableStanding, Issue, Objection, ObjectionStanding,
+        PositionState, PositionValue, Proposal, ProposalRegister, ProposalStanding, Replaced, Reserved, Speakers,
     },
     document::{Holding, Paper, PaperRegister, RedactedFile},
     group::{
@@ -40,7 +40,7 @@ pub use self::{
         EventKind, Meeting, MeetingKind, MeetingList, MeetingReport, Minutes, Mode, Owner, OwnerRole, Participation,
         RecordedDecision, Registration, RegistrationRegister, Roster, Start,
     },
-    patent::{Disclosure, DisclosureRegister, Licence, LicensingOption, PatentMark, PatentObject},
+    patent::{Disclosure, DisclosureRegister, GeneralDeclaration, Licence, LicensingOption, PatentMark, PatentObject},
     people::{
         Acknowledgement, Admission, Basis, Category, Decider, Destroyed, Duties, Ending, Erasure, Holder,
         IdentityField, Interest, KeyPeriod, Keys, Leave, Organization, Participant, Role, SpareKeys,
@@ -173,7 +173,7 @@ nouns! {
     Corrections(Corrections);
     /// A subject whose only record was voided.
     Voided(Voided);
-    /// `<group>/meetings`
+    /// `<group>/meetings`, or `<group>/meetings/<page>`
     Meetings(MeetingList);
     /// `validators`
     Validators(boxed Validators);
@@ -199,6 +199,14 @@ nouns! {
     Replaced(Replaced);
     /// `<group>/admission/<record>`
     Admission(Admission);
+    /// `<group>/call/<number>/notes`
+    CallNotes(CallNotes);
+    /// `<group>/call/<number>/speakers/<organization>`
+    Speakers(Speakers);
+    /// `<group>/call/<number>/reserved/<who>`
+    Reserved(Reserved);
+    /// `<group>/general-declaration/<holder>`
+    GeneralDeclaration(GeneralDeclaration);
 }
 
 impl SubjectState {

@@ -10,7 +10,9 @@ use crate::{
     people::participant,
     record::{Capacity, GroupRefusal, RecordRefusal, RecordType},
     rules,
-    state::{Contribution, ContributionRegister, Registration, RegistrationRegister, SubjectState, Voided},
+    state::{
+        Contribution, ContributionRegister, MeetingList, Registration, RegistrationRegister, SubjectState, Voided,
+    },
     values::{Document, Label, Text, worded},
 };
 
@@ -70,7 +72,9 @@ pub(crate) fn void(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     let put_right = match (record_type, &was) {
         (Some(RecordType::CIRCULAR_PUBLISH), Some(SubjectState::Circular(_))) => vec![subject.clone()],
-        (Some(RecordType::MEETING_ANNOUNCE), Some(SubjectState::Meeting(_))) => take_meeting(act, &subject, &depends)?,
+        (Some(RecordType::MEETING_ANNOUNCE), Some(SubjectState::Meeting(_))) => {
+            take_meeting(act, &taken, &subject, &depends)?
+        }
         (Some(RecordType::MEETING_REGISTER), Some(SubjectState::Registration(registration))) => {
             vec![subject.clone(), take_registration(act, &taken, registration)?]
         }
@@ -135,13 +139,17 @@ fn check_author(act: &mut Act<'_>, taken: &Taken) -> Result<(), Stop> {
 /// A registration, a contribution or an agenda would stand in its chain; the lifetime follows as if it were cancelled.
 fn take_meeting(
     act: &mut Act<'_>,
+    taken: &Taken,
     subject: &Subject,
     depends: &impl Fn(&Subject) -> Stop,
 ) -> Result<Vec<Subject>, Stop> {
     let label = subject.as_str().rsplit('/').next().and_then(Label::parse).map(Text).ok_or_else(|| depends(subject))?;
     first_meeting::cancelled(act, &label)?;
-    meeting::change_list(act, |list| list.remove(&label))?;
-    Ok(vec![subject.clone(), act.subject("group")?, act.subject("meetings")?])
+    meeting::list::remove(act, &label)?;
+    // With the list goes the page that the announcement put aside, if it did.
+    let list = act.subject(MeetingList::PATH)?;
+    let pages = taken.outcome.subjects.iter().filter(|joined| joined.as_str().starts_with(list.as_str())).cloned();
+    Ok([subject.clone(), act.subject("group")?].into_iter().chain(pages).collect())
 }
 
 fn take_registration(act: &mut Act<'_>, taken: &Taken, registration: &Registration) -> Result<Subject, Stop> {

@@ -7,13 +7,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     act::{Act, Stop, definition::record_types},
-    deliverable::call,
+    deliverable::{call, notes},
     patent,
     people::interest,
     record::{DeliverableRefusal, Refusal, misstated},
     rules,
     state::{
-        Basis, Call, CallStanding, Deliverable, DeliverableStanding, Grant, Group, Meeting, Objection,
+        Basis, Call, CallNotes, CallStanding, Deliverable, DeliverableStanding, Grant, Group, Meeting, Objection,
         ObjectionStanding, correction::granting, deliverable::Disposition,
     },
     values::{Document, Edition, Label, Number, Text},
@@ -67,7 +67,8 @@ pub(crate) fn determine(act: &mut Act<'_>) -> Result<(), Stop> {
     if call.manifest != body.manifest {
         return Err(DeliverableRefusal::TextChanged { called: call.manifest.0, found: body.manifest.0 }.into());
     }
-    role_find(act, &body, &call);
+    let notes = notes::load(act, &call)?;
+    role_find(act, &body, &notes);
     match body.result {
         DeterminationResult::NotApproved => deliverable.standing = DeliverableStanding::Drafting,
         DeterminationResult::Approved => {
@@ -82,7 +83,7 @@ pub(crate) fn determine(act: &mut Act<'_>) -> Result<(), Stop> {
             act.find(&rules::R36, Finding::Met, [("times_asked", times_asked(&call, meeting.as_ref()).into())]);
             patent::find_approval(act, &deliverable.patents);
             find_objections(act, &deliverable, body.level)?;
-            find_reservations(act, &call, body.reservations.is_some())?;
+            find_reservations(act, &call, &notes, body.reservations.is_some())?;
             deliverable.standing = DeliverableStanding::Approved;
             deliverable.approval = Some((Text(act.id()), body.level));
             deliverable.determined = Some(Text(act.time()));
@@ -107,7 +108,7 @@ fn find_consensus(act: &mut Act<'_>, level: Basis) -> Result<(), Stop> {
 }
 
 /// Rule R105; what several people of one organisation stated is shown beside it, and counts for nothing.
-fn role_find(act: &mut Act<'_>, body: &Determine, call: &Call) {
+fn role_find(act: &mut Act<'_>, body: &Determine, notes: &CallNotes) {
     let result = match body.result {
         DeterminationResult::Approved => "approved",
         DeterminationResult::NotApproved => "not approved",
@@ -116,7 +117,7 @@ fn role_find(act: &mut Act<'_>, body: &Determine, call: &Call) {
     act.find(
         &rules::R105,
         Finding::Met,
-        [("determined", result.into()), ("level", level.into()), ("of_one_organization", call.clusters().into())],
+        [("determined", result.into()), ("level", level.into()), ("of_one_organization", notes.words().into())],
     );
 }
 
@@ -239,12 +240,11 @@ fn find_objections(act: &mut Act<'_>, deliverable: &Deliverable, level: Basis) -
 }
 
 /// Rule R106.
-fn find_reservations(act: &mut Act<'_>, call: &Call, are_annexed: bool) -> Result<(), Stop> {
-    let stated = call.reservations.len();
-    if 0 < stated && !are_annexed {
-        let count = u64::try_from(stated).unwrap_or(u64::MAX);
+fn find_reservations(act: &mut Act<'_>, call: &Call, notes: &CallNotes, are_annexed: bool) -> Result<(), Stop> {
+    let count = u64::try_from(call.reservations.len()).unwrap_or(u64::MAX).saturating_add(notes.reservations.into());
+    if 0 < count && !are_annexed {
         return Err(DeliverableRefusal::ReservationsMissing { call: call.number.0.clone(), count }.into());
     }
-    act.find(&rules::R106, Finding::Met, [("reservations", stated.into())]);
+    act.find(&rules::R106, Finding::Met, [("reservations", count.into())]);
     Ok(())
 }

@@ -6,7 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     act::{Act, Signatory, Stop, definition::record_types},
-    deliverable::call::{self, Window},
+    deliverable::{
+        call::{self, Window},
+        notes,
+    },
     people::{participant, presence, speaker::speaker},
     record::{DeliverableRefusal, RecordRefusal, misstated},
     rules,
@@ -54,16 +57,12 @@ pub(crate) fn state(act: &mut Act<'_>) -> Result<(), Stop> {
         return call::store(act, &label, deliverable, call);
     }
     check_not_objecting(act, &deliverable, &speaker.who)?;
-    call.note_speaker(organization.as_ref(), &speaker.who);
     let before = act.load::<PositionState>(&subject)?;
-    let statements = before.map_or(1, |before| before.statements.saturating_add(1));
-    if is_reservation {
-        call.reservations.insert(Text(speaker.who));
-    } else {
-        call.reservations.remove(&Text(speaker.who));
-    }
-    let text = body.text.map(|text| text.digest);
-    act.put(subject, PositionState { value: body.value, text, statements, organization });
+    let statements = before.as_ref().map_or(1, |before| before.statements.saturating_add(1));
+    let position =
+        PositionState { value: body.value, text: body.text.map(|text| text.digest), statements, organization };
+    notes::change(act, &mut call, &speaker.who, [before.as_ref(), Some(&position)])?;
+    act.put(subject, position);
     call::store(act, &label, deliverable, call)
 }
 
@@ -99,7 +98,7 @@ pub(crate) fn replace(act: &mut Act<'_>, call: &mut Call, who: &Name, objection:
     let subject = act.subject(&format!("call/{}/position/{who}", call.number))?;
     if let Some(before) = act.load::<PositionState>(&subject)? {
         act.find(&rules::R117, Finding::Met, [("replaces", serde_json::json!(before.value))]);
-        call.reservations.remove(&Text(who.clone()));
+        notes::change(act, call, who, [Some(&before), None])?;
         act.put(subject, Replaced { by: Text(objection.clone()) });
     }
     Ok(())

@@ -110,7 +110,7 @@ pub(crate) fn cancel(act: &mut Act<'_>) -> Result<(), Stop> {
     if first_meeting::may_be(act, &meeting) {
         first_meeting::cancelled(act, &body.meeting)?;
     }
-    meeting::change_list(act, |list| list.remove(&body.meeting))?;
+    meeting::list::remove(act, &body.meeting)?;
     meeting.cancelled = Some(Cancellation { record: Text(act.id()), held_for: body.held_for });
     act.put(act.meeting_subject(&body.meeting.0)?, meeting);
     Ok(())

@@ -10,13 +10,12 @@ use crate::{
     act::{Act, Stop, clock, definition::record_types},
     group::ParentDecision,
     liaison,
-    meeting::plan::Addressed,
+    meeting::{self, plan::Addressed},
     patent::disclosure,
     record::{DeliverableRefusal, GroupRefusal, RecordRefusal, Refusal},
     rules,
     state::{
-        Contribution, ContributionRegister, Deliverable, DeliverableRegister, Disclosure, Meeting, MeetingList,
-        Reports, Roster,
+        Contribution, ContributionRegister, Deliverable, DeliverableRegister, Disclosure, Meeting, Reports, Roster,
     },
     values::{Document, Label, Number, Text, Title, fields::in_order, text::words},
 };
@@ -311,8 +310,7 @@ pub(crate) fn conclude(act: &mut Act<'_>) -> Result<(), Stop> {
 
 /// Rule R88.
 fn find_complete(act: &mut Act<'_>, body: &FinalReport) -> Result<(), Stop> {
-    let meetings = act.subject("meetings")?;
-    let meetings = act.load::<MeetingList>(&meetings)?.unwrap_or_default().meetings;
+    let meetings = meeting::list::all(act)?;
     let deliverables = act.subject("deliverables")?;
     let deliverables = act.load::<DeliverableRegister>(&deliverables)?.unwrap_or_default().numbers;
     let given = disclosure::given(act)?;

@@ -15,7 +15,7 @@ use crate::{
         clock::{self, Arrival},
         definition::record_types,
     },
-    patent::{self, Discloser},
+    patent::{self, Discloser, general},
     people::{participant, speaker},
     record::{Capacity, DeliverableRefusal, RecordRefusal, Refusal, misstated},
     rules,
@@ -418,19 +418,10 @@ pub(crate) fn declare_in_general(act: &mut Act<'_>) -> Result<(), Stop> {
     if body.licence.option == LicensingOption::Unwilling {
         return Err(DeliverableRefusal::GeneralUnwilling.into());
     }
-    let register_subject = act.subject("ipr")?;
-    let register = act.load::<DisclosureRegister>(&register_subject)?.unwrap_or_default();
-    if let Some(number) = register.general.get(&body.holder) {
-        return Err(RecordRefusal::AlreadyRecorded(subject(act, &number.0)?).into());
-    }
-    if DisclosureRegister::GENERAL_MAX <= register.general.len() {
-        return Err(RecordRefusal::Full(register_subject).into());
-    }
+    general::check_first(act, &body.holder)?;
     act.find(&rules::R73, Finding::Met, [("option", body.licence.option.number().into())]);
     let number = next_number(act)?;
-    let mut register = act.require::<DisclosureRegister>(&register_subject)?;
-    register.general.insert(body.holder.clone(), Text(number.clone()));
-    act.put(register_subject, register);
+    general::give(act, &number, None, &body.holder)?;
     let subject = subject(act, &number)?;
     act.put(
         subject,

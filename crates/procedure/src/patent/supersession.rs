@@ -6,10 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     act::{Act, Stop, definition::record_types},
-    patent::disclosure::{self, PatentReference},
+    patent::{
+        disclosure::{self, PatentReference},
+        general,
+    },
     record::{DeliverableRefusal, RecordRefusal, misstated},
     rules,
-    state::{Disclosure, DisclosureRegister, Licence, PatentObject, patent::Claim},
+    state::{Disclosure, Licence, PatentObject, patent::Claim},
     values::{Document, Number, Text},
 };
 
@@ -122,7 +125,7 @@ pub(crate) fn supersede(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     act.find(&rules::R70, Finding::Met, [("from_option", from.into()), ("to_option", to.into())]);
     if disclosure.object.is_none() {
-        move_general(act, &number, &holder)?;
+        general::give(act, &number, disclosure.holder.as_ref(), &holder)?;
     }
     disclosure.holder = Some(holder);
     disclosure.licence = Some(body.licence);
@@ -132,19 +135,6 @@ pub(crate) fn supersede(act: &mut Act<'_>) -> Result<(), Stop> {
 
 fn field(field: &'static str, problem: &'static str) -> Stop {
     RecordRefusal::Field { field, problem }.into()
-}
-
-/// The general declaration of an organisation that became another one's.
-fn move_general(act: &mut Act<'_>, number: &Number, holder: &Text<Name>) -> Result<(), Stop> {
-    let subject = act.subject("ipr")?;
-    let mut register = act.require::<DisclosureRegister>(&subject)?;
-    if let Some(other) = register.general.get(holder).filter(|other| other.0 != *number) {
-        return Err(RecordRefusal::AlreadyRecorded(disclosure::subject(act, &other.0)?).into());
-    }
-    register.general.retain(|_, general| general.0 != *number);
-    register.general.insert(holder.clone(), Text(number.clone()));
-    act.put(subject, register);
-    Ok(())
 }
 
 /// Rules R70 and R72.

@@ -55,6 +55,8 @@ pub struct ContributionRegister {
     /// How many numbers were given.
     pub given: u64,
     /// How many contributions came from each organisation; not those that were voided.
+    ///
+    /// From edition 2 on only of those that a report shows, the first ones by name.
     pub sources: BTreeMap<Text<Name>, u32>,
 }
 

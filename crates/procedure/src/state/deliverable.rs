@@ -66,9 +66,9 @@ pub struct Call {
     pub standing: CallStanding,
     /// How often the patent question was asked in it.
     pub patent_calls: u32,
-    /// Who stated a reservation that stands.
+    /// Who stated a reservation under edition 1 that stands; later ones are `Reserved`.
     pub reservations: BTreeSet<Text<Name>>,
-    /// Who stated a position for himself or herself, by organisation; it is shown, and decides nothing.
+    /// Who stated a position for himself or herself, by organisation, as edition 1 left it; `Speakers` count on.
     pub speakers: BTreeMap<Text<Name>, BTreeSet<Text<Name>>>,
     /// Who was given more time.
     pub extensions: BTreeSet<Text<Name>>,
@@ -79,26 +79,19 @@ pub struct Call {
 }
 
 impl Call {
-    const CLUSTERS_SHOWN: usize = 64;
-
-    /// Remembers who of an organisation spoke for himself or herself; what it says itself is another matter.
+    /// Remembers for which organisation's people `who` is counted, if for any.
     pub(crate) fn note_speaker(&mut self, organization: Option<&Text<Name>>, who: &Name) {
         for speakers in self.speakers.values_mut() {
             speakers.retain(|speaker| speaker.0 != *who);
         }
-        if let Some(organization) = organization.filter(|organization| organization.0 != *who) {
+        if let Some(organization) = organization {
             self.speakers.entry(organization.clone()).or_default().insert(Text(who.clone()));
         }
     }
 
-    /// The organisations of which several spoke for themselves, with the number of them: information alone.
-    pub fn clusters(&self) -> String {
-        let several = self.speakers.iter().filter(|(_, speakers)| 1 < speakers.len());
-        words(
-            several
-                .take(Self::CLUSTERS_SHOWN)
-                .map(|(organization, speakers)| format!("{organization} {}", speakers.len())),
-        )
+    /// How many of an organisation's people it remembers.
+    pub(crate) fn speakers_of(&self, organization: &Text<Name>) -> u32 {
+        self.speakers.get(organization).map_or(0, |speakers| u32::try_from(speakers.len()).unwrap_or(u32::MAX))
     }
 
     /// Rule R04: a call is judged by the rule set under which it was opened, or not at all.
@@ -117,6 +110,68 @@ impl Call {
 
     pub(crate) fn step(&self, standing: &'static str) -> Refusal {
         DeliverableRefusal::CallStep { call: self.number.0.clone(), standing }.into()
+    }
+}
+
+/// What a determination shows of the positions in a call; it decides nothing.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct CallNotes {
+    /// How many reservations stand, beside those that the call itself holds.
+    pub reservations: u32,
+    /// The first organisations by name of which several spoke for themselves, with the number of them.
+    pub clusters: BTreeMap<Text<Name>, u32>,
+}
+
+impl CallNotes {
+    const CLUSTERS_SHOWN: usize = 64;
+
+    /// Where they stand within the call's group.
+    pub fn path(call: &Call) -> String {
+        format!("call/{}/notes", call.number)
+    }
+
+    /// What they begin with: that which edition 1 left in the call.
+    pub(crate) fn first(call: &Call) -> Self {
+        let counts = call.speakers.keys().map(|organization| (organization.clone(), call.speakers_of(organization)));
+        Self { reservations: 0, clusters: counts.filter(|(_, count)| 1 < *count).take(Self::CLUSTERS_SHOWN).collect() }
+    }
+
+    /// Takes in how many of an organisation spoke; says whether that changes what is shown.
+    pub(crate) fn show(&mut self, organization: &Text<Name>, count: u32) -> bool {
+        if count <= 1 {
+            return self.clusters.remove(organization).is_some();
+        }
+        self.clusters.insert(organization.clone(), count);
+        if Self::CLUSTERS_SHOWN < self.clusters.len() {
+            self.clusters.pop_last();
+        }
+        self.clusters.contains_key(organization)
+    }
+
+    /// The clusters, as a finding says them.
+    pub(crate) fn words(&self) -> String {
+        words(self.clusters.iter().map(|(organization, count)| format!("{organization} {count}")))
+    }
+}
+
+/// How many of an organisation's people have a position of their own in a call.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Speakers {
+    /// Their number.
+    pub count: u32,
+}
+
+/// That somebody stated a reservation in a call, so that those are found without reading all positions.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Reserved {
+    /// Whether it is their position still.
+    pub stands: bool,
+}
+
+impl Reserved {
+    /// What stands before the speaker's name within the call's group.
+    pub fn folder(call: &Call) -> String {
+        format!("call/{}/reserved/", call.number)
     }
 }
 
@@ -464,5 +519,21 @@ impl ProposalStanding {
             Self::Adopted(_) => "adopted",
             Self::Withdrawn => "withdrawn",
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_clusters_by_name_are_kept_however_many_there_are() {
+        let name = |number: usize| Text(Name::parse(&format!("org-{number:04}")).unwrap());
+        let mut notes = CallNotes { reservations: 0, clusters: BTreeMap::new() };
+        for number in (0..5_000).rev() {
+            assert!(notes.show(&name(number), 2));
+        }
+        assert!(!notes.show(&name(64), 3), "what no finding shows is not written");
+        assert!(notes.clusters.into_keys().eq((0..64).map(name)));
     }
 }

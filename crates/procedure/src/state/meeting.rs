@@ -272,16 +272,27 @@ pub enum Participation {
     Both,
 }
 
-/// The meetings of a group; its chain holds every announcement.
+/// The meetings of a group, or a page of them that was put aside; the chain of the list holds every announcement.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct MeetingList {
-    /// Those that were neither cancelled nor announced in error.
+    /// Those that were neither cancelled nor announced in error; on a page, as that was when it was put aside.
     pub meetings: BTreeSet<Text<Label>>,
 }
 
 impl MeetingList {
-    /// The most meetings of one group.
+    /// The most meetings of one group in edition 1.
     pub const MAX: usize = 4_096;
+
+    /// How many fill a page, from edition 2 on.
+    pub const PAGE: usize = 64;
+
+    /// Where the newest ones stand within a group.
+    pub(crate) const PATH: &str = "meetings";
+
+    /// Where a page stands that was put aside; they are counted from one.
+    pub(crate) fn page(number: u32) -> String {
+        format!("{}/{number}", Self::PATH)
+    }
 }
 
 /// The state of a meeting.

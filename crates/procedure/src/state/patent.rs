@@ -74,13 +74,20 @@ impl Disclosure {
 pub struct DisclosureRegister {
     /// How many.
     pub given: u32,
-    /// The general declaration of each organisation that made one.
+    /// The general declaration of each organisation that made one under edition 1.
     pub general: BTreeMap<Text<Name>, Text<Number>>,
 }
 
 impl DisclosureRegister {
-    /// The most organisations with a general declaration.
+    /// The most organisations with a general declaration in edition 1.
     pub const GENERAL_MAX: usize = 1_024;
+}
+
+/// Which general declaration is an organisation's, from edition 2 on.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct GeneralDeclaration {
+    /// Its number; none once it has gone to another holder.
+    pub number: Option<Text<Number>>,
 }
 
 impl PatentObject {

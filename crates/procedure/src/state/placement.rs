@@ -71,6 +71,18 @@ impl Contribution {
     }
 }
 
+impl MeetingList {
+    /// The meetings on the pages that were put aside, whatever has become of them.
+    pub(crate) fn earlier<E>(read: Read<'_, E>) -> Result<Vec<Text<Label>>, E> {
+        let mut labels = Vec::new();
+        for number in 1..=u32::MAX {
+            let Some(page) = read(&Self::page(number))?.and_then(Self::take) else { break };
+            labels.extend(page.meetings);
+        }
+        Ok(labels)
+    }
+}
+
 fn meeting<E>(label: &Text<Label>, read: Read<'_, E>) -> Result<Option<Meeting>, E> {
     Ok(read(&format!("meeting/{label}"))?.and_then(Meeting::take))
 }
@@ -78,7 +90,8 @@ fn meeting<E>(label: &Text<Label>, read: Read<'_, E>) -> Result<Option<Meeting>,
 /// The meetings of the whole group that are not cancelled, the earliest first.
 fn of_group<E>(read: Read<'_, E>) -> Result<Vec<(Moment, Text<Label>)>, E> {
     let mut meetings = Vec::new();
-    for label in read("meetings")?.and_then(MeetingList::take).unwrap_or_default().meetings {
+    let newest = read(MeetingList::PATH)?.and_then(MeetingList::take).unwrap_or_default().meetings;
+    for label in MeetingList::earlier(read)?.into_iter().chain(newest) {
         let held = meeting(&label, read)?.filter(|meeting| meeting.is_of_group() && meeting.cancelled.is_none());
         meetings.extend(held.map(|meeting| (meeting.starts.instant.0, label)));
     }

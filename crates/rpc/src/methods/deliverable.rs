@@ -6,8 +6,8 @@ use plenary_procedure::{
     deliverable::{challenge, determination},
     record::Refusal,
     state::{
-        self, Call, Challenge, ChallengeStanding, DeliverableStanding, Group, Interest, Meeting, Noun as _,
-        ObjectionStanding, PositionState, SubjectState,
+        self, Call, CallNotes, Challenge, ChallengeStanding, DeliverableStanding, Group, Interest, Meeting, Noun as _,
+        ObjectionStanding, PositionState, Reserved, SubjectState,
     },
     values::Label,
 };
@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     fault::Fault,
     json::{Hash, Number, Time, count, hash, small_word, text, texts, word},
+    limits,
     methods::{
         Arguments, CURSOR, Context, Folder, Found, Kind, LIMIT, Lookup, Method, MethodInfo, Page, Param, Reply, Shown,
         group::{disclosure::PatentLine, rule::WaiverLine, terms},
@@ -130,7 +131,7 @@ pub struct CallLine {
     pub days_needed: Number,
     /// Where it stands.
     pub standing: String,
-    /// Who stated a reservation that stands.
+    /// Who stated a reservation that stands; of more than 5,000 who ever did, the list of positions has all.
     pub reservations: Vec<String>,
     /// How often the patent question was asked in it.
     #[serde(default)]
@@ -357,7 +358,7 @@ impl Shown for state::Deliverable {
             standing: small_word(&self.standing),
             version: count(self.version),
             manifest: self.manifest().map(Hash),
-            call: self.call.as_ref().map(CallLine::from),
+            call: self.call.as_ref().map(|call| CallLine::of(call, lookup)).transpose()?,
             objections: self.objections.iter().map(ObjectionLine::from).collect(),
             in_the_way: in_the_way(&self, lookup)?,
             waivers: self.waivers.iter().map(WaiverLine::from).collect(),
@@ -377,9 +378,23 @@ impl Shown for state::Deliverable {
     }
 }
 
-impl From<&Call> for CallLine {
-    fn from(call: &Call) -> Self {
-        Self {
+/// Who has a reservation in a call, by name.
+fn reservations(call: &Call, lookup: &Lookup<'_>) -> Result<Vec<String>, Fault> {
+    let mut names = texts(&call.reservations);
+    if lookup.state::<CallNotes>(&CallNotes::path(call))?.is_some_and(|notes| 0 < notes.reservations) {
+        let folder = format!("{}/{}", lookup.group, Reserved::folder(call));
+        for found in lookup.view.subjects(&folder, None, limits::SCAN_MAX)? {
+            let who = found.subject.as_str().strip_prefix(&folder).map(str::to_owned);
+            names.extend(who.filter(|_| Reserved::take(found.state).is_some_and(|reserved| reserved.stands)));
+        }
+        names.sort();
+    }
+    Ok(names)
+}
+
+impl CallLine {
+    fn of(call: &Call, lookup: &Lookup<'_>) -> Result<Self, Fault> {
+        Ok(Self {
             id: call.number.to_string(),
             manifest: Hash(call.manifest.0),
             mode: word(&call.mode),
@@ -388,12 +403,12 @@ impl From<&Call> for CallLine {
             days: Number(call.days.into()),
             days_needed: Number(call.days_needed.into()),
             standing: small_word(&call.standing),
-            reservations: texts(&call.reservations),
+            reservations: reservations(call, lookup)?,
             patent_calls: count(call.patent_calls),
             extensions: texts(&call.extensions),
             suspended: call.suspended.as_ref().map(|since| Time(since.0)),
             reopens: text(call.reopens.as_ref()),
-        }
+        })
     }
 }
 
