@@ -23,7 +23,10 @@ plenary() { run --home "$node" "$@"; }
 trap 'run testnet down --home "$network" >/dev/null 2>&1 || true; rm -rf "$HOME"' EXIT
 cd "$HOME"
 
-run testnet up --home "$network" --validators 1 >/dev/null
+# The life below is one under edition 1 of the rules, which earlier programs leave a new network in unasked.
+bare=()
+if [[ $("$program" testnet up --help) == *--bare* ]]; then bare=(--bare); fi
+run testnet up --home "$network" --validators 1 "${bare[@]}" >/dev/null
 cp "$network/people/tsb" "$network/people/tsag" .
 form() { "$program" "$@" --example 2>/dev/null; }
 for file in {document,question,reason,reasons,response,scope,form,work-plan}.pdf text.docx data.csv; do

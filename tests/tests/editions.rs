@@ -23,7 +23,8 @@ fn records(ledger: Digest) -> Vec<VerifiedRecord> {
         sign(ledger, at, "organization.register", &[("secretariat", "tsb", "tsb")], body)
     };
     let operators = ["aurora", "borealis", "cirrus"];
-    let activation = json!({"edition": 2, "digest": Edition::OPEN.to_string(), "from": "2017-05-04T09:00:00Z"});
+    let activation =
+        json!({"edition": 2, "digest": Edition::Two.digest().unwrap().to_string(), "from": "2017-05-04T09:00:00Z"});
     let files = [
         register("2017-05-02T09:00:00Z", "aurora"),
         register("2017-05-02T10:00:00Z", "borealis"),
@@ -43,7 +44,8 @@ fn a_program_that_lacks_an_edition_stops_before_a_fork() {
     let proposer = ledger.ledger.genesis().validators[0].key;
     let older = ledger.ledger.clone().judged_up_to(Edition::One);
     let mut behind = Memory::founded(&older).unwrap();
-    let missing = MissingEdition { number: 2, digest: Edition::OPEN, from: moment("2017-05-04T09:00:00Z") };
+    let missing =
+        MissingEdition { number: 2, digest: Edition::Two.digest().unwrap(), from: moment("2017-05-04T09:00:00Z") };
     let mut followed = 0;
     for record in records(ledger.ledger.id()) {
         let now = record.file().record().signed;

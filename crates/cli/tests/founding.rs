@@ -130,6 +130,23 @@ fn typed(part: &str) -> Vec<String> {
     lines.iter().map(|line| line.with_home("node")).collect()
 }
 
+/// A step of the edition's record, which goes from one operator to the next; the first takes those without a key.
+fn activate(founders: &mut [Organization], command: &str) {
+    let signs = |founder: &Organization| command.contains(&format!("--key {}", founder.variables["NAME"]));
+    let at = founders.iter().position(signs).unwrap_or_default();
+    if command.contains("network edition") {
+        founders[at].until("edition: edition 1 of the rules is in force");
+    }
+    founders[at].must(command);
+    let names = fs::read_dir(&founders[at].folder).unwrap().map(|entry| entry.unwrap().file_name());
+    for name in names.map(|name| name.into_string().unwrap()).filter(|name| name.ends_with(".record")) {
+        let record = fs::read(founders[at].folder.join(&name)).unwrap();
+        for path in founders.iter().map(|founder| founder.folder.join(&name)) {
+            if command.contains("record submit") { fs::remove_file(path) } else { fs::write(path, &record) }.unwrap();
+        }
+    }
+}
+
 /// A ledger that these organisations found.
 fn found(room: &TempDir, names: &[&str]) -> (Vec<Organization>, Organization) {
     let mut founders: Vec<Organization> = names.iter().map(|name| Organization::new(room.path(), name)).collect();
@@ -156,7 +173,9 @@ fn found(room: &TempDir, names: &[&str]) -> (Vec<Organization>, Organization) {
                           s/^category = \"\"/category = \"sector-member\"/";
             secretariat.must(&format!("sed -i '{filled}' founders/*.toml"));
         }
-        if !is_secretariat_s.iter().any(|own| command.contains(own)) {
+        if ["network edition", "edition.toml", "rules.activate"].iter().any(|own| command.contains(own)) {
+            activate(&mut founders, &command);
+        } else if !is_secretariat_s.iter().any(|own| command.contains(own)) {
             let command = command.replace("plenary key new", "plenary key new --no-passphrase");
             founders.iter_mut().for_each(|founder| drop(founder.must(&command)));
         } else {
@@ -187,6 +206,8 @@ fn four_organizations_found_a_ledger_and_a_fifth_joins() {
     let (mut founders, mut secretariat) = found(&room, &["operator-a", "regulator-b", "secretariat", "university-c"]);
     let said = founders[0].must("plenary status --home node");
     assert!(!said.contains("operators: urgent") && said.contains("next-keys: "), "{said}");
+    let checks = founders[0].must("plenary status --ready --home node");
+    assert!(checks.contains("edition 2 of the rules begins at") && !said.contains("edition: "), "{checks}");
 
     for part in ["## Settings", "## When something does not work"] {
         for command in typed(part) {

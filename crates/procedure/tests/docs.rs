@@ -95,6 +95,7 @@ The annex also has the secretariat's calendar, the group's tasks, and countries 
 
 ## Where the editions differ
 
+Every ledger begins with edition 1, and its operators [put edition 2 in force](operations.md#founding-a-network).
 What edition 1 found stays found.
 The situations of [contributions](../tests/rules/situations-contributions.txt), [the group](../tests/rules/situations-group.txt), [calls](../tests/rules/situations-calls.txt) and [the parent group](../tests/rules/situations-parent.txt) have both results.
 
@@ -108,6 +109,8 @@ The situations of [contributions](../tests/rules/situations-contributions.txt), 
 | the objection of somebody who came during the call | is one | is a comment, like their support |
 | support, then an objection | both stand | the objection stands |
 | a call ends | when its time and the grace are over | with its last second, or when the chair closes it in the room |
+| sources, speakers, reservations, meetings and general declarations | each stand in one list, which becomes full | have no limit ([0031](decisions/0031-what-grows.md)) |
+| the records of a block have at most | 256 KiB | 1 MiB |
 ";
 
 /// How days are counted; the rows of the vectors are those of the tables that are named.
@@ -170,7 +173,7 @@ fn document() -> String {
          - **waivable**: the record is taken with a finding, `broken`, or `waived` where who may waive the rule has done so.\n\
          - **flag**: the record is taken, and the finding shows it.\n\
          \n\
-         Nothing is approved by a count: no state holds one, and no code leads from positions to a determination (R105).\n\
+         Nothing is approved by a count: no state holds one of support, and no code leads from positions to a determination (R105).\n\
          Every rule has rows that keep it and, where a record can, rows that break it.\n\
          The words in italics are ours for what the clause says.\n\
          \n\

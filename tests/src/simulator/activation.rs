@@ -1,7 +1,6 @@
 //! The change to the second edition of the rules in a run.
 //!
-//! Its ledger replays the past, as one must that takes an edition which is still being written: the nth record is
-//! signed n milliseconds after the founding.
+//! Its ledger replays the past: the nth record is signed n milliseconds after the founding.
 
 use plenary_core::{Moment, VerifiedRecord};
 use plenary_procedure::{execute::Ledger, values::Edition};
@@ -29,6 +28,6 @@ pub(crate) fn record(ledger: &Ledger, sent: usize) -> VerifiedRecord {
     if 0 < sent {
         return founding::record(ledger, &format!("o{sent}"), time_of(sent));
     }
-    let body = json!({ "edition": 2, "digest": Edition::OPEN.to_string(), "from": begins().to_string() });
+    let body = json!({ "edition": 2, "digest": Edition::Two.digest().map(|digest| digest.to_string()), "from": begins().to_string() });
     succession::record(ledger, "rules.activate", &body, time_of(sent))
 }

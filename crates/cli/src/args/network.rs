@@ -33,6 +33,15 @@ pub enum NetworkVerb {
         #[arg(long, value_name = "FOLDER")]
         out: PathBuf,
     },
+    /// Write the form with which operators put the newest edition of the rules in force, as early as it can be
+    Edition {
+        /// How many minutes the operators need to sign it and send it
+        #[arg(long, value_name = "MINUTES", default_value_t = 60)]
+        within: u32,
+        /// Where to write it
+        #[arg(long, value_name = "FILE")]
+        out: PathBuf,
+    },
     /// Write an invitation for an organisation that joins a network which runs
     Invite {
         /// Where other nodes reach this one [default: net.listen]

@@ -129,6 +129,9 @@ pub enum TestnetVerb {
         /// How many validators a new network has
         #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u8).range(1..=21))]
         validators: u8,
+        /// Leave a new network without records, under the first edition of the rules, as a founding does
+        #[arg(long)]
+        bare: bool,
         /// Who must cosign checkpoints of a new network as well.
         #[command(flatten)]
         demand: DemandArgs,

@@ -6,6 +6,7 @@ use std::{
 };
 
 use plenary_core::Clock;
+use plenary_procedure::values::Edition;
 use plenary_rpc::{
     answer::NodeStatus,
     client::{Client, ClientError},
@@ -32,6 +33,7 @@ use crate::{
 
 pub mod bench;
 pub mod demo;
+pub mod edition;
 pub mod network;
 pub mod ports;
 
@@ -57,8 +59,8 @@ pub fn run(args: &TestnetArgs, options: &Options, machine: &Machine, screen: &mu
         Testnet::open(&last.map_or_else(|| home_of(options, machine), Ok)?)
     };
     match &args.verb {
-        TestnetVerb::Up { validators, demand } => {
-            up(&home_of(options, machine)?, (*validators, demand), machine, screen)
+        TestnetVerb::Up { validators, bare, demand } => {
+            up(&home_of(options, machine)?, (*validators, demand), *bare, (machine, screen))
         }
         TestnetVerb::Down => {
             let network = open()?;
@@ -171,11 +173,22 @@ pub fn at(url: &str) -> String {
     if url == usual { String::new() } else { format!(" --node {url}") }
 }
 
-fn up(home: &Path, founding: (u8, &DemandArgs), machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let network = if home.join("genesis").exists() { Testnet::open(home)? } else { found(home, founding, machine)? };
+fn up(
+    home: &Path,
+    founding: (u8, &DemandArgs),
+    is_bare: bool,
+    (machine, screen): (&Machine, &mut Screen<'_>),
+) -> Result<Exit, Problem> {
+    let is_new = !home.join("genesis").exists();
+    let network = if is_new { found(home, founding, machine)? } else { Testnet::open(home)? };
     note_start(&network, machine, screen);
     // The nodes go on when this process ends.
-    runtime()?.block_on(start_all(&network, screen))?;
+    let runtime = runtime()?;
+    runtime.block_on(start_all(&network, screen))?;
+    if is_new && !is_bare {
+        runtime.block_on(edition::activate(&network))?;
+        screen.say(&format!("the operators have put edition {} of the rules in force", Edition::NEWEST.number()));
+    }
     list(&network, screen)
 }
 

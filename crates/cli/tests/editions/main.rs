@@ -152,7 +152,8 @@ async fn activate(network: &Network) {
         register(network, &format!("2017-05-02T{hour}:00:00Z"), operator).await;
     }
     let operators = OPERATORS.map(|operator| ("operator", operator, key(operator)));
-    let body = json!({ "edition": 2, "digest": Edition::OPEN.to_string(), "from": "2017-05-05T00:00:00Z" });
+    let body =
+        json!({ "edition": 2, "digest": Edition::Two.digest().unwrap().to_string(), "from": "2017-05-05T00:00:00Z" });
     record(network, "2017-05-02T13:00:00Z", "rules.activate", &operators, body).await;
 }
 

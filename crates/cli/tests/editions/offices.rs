@@ -34,7 +34,6 @@ async fn a_secretariat_gets_new_keys_by_the_manual() {
     }
     for line in documents::lines(OPERATIONS, "## Another edition of the rules") {
         must("2018-01-10", &line.command);
-        must("2018-01-10", "sed -i '/^digest/s/1/0/g' edition.toml");
     }
 
     let lines = documents::lines(COMMANDS, "## The keys of an organisation");

@@ -5,6 +5,7 @@ use std::fs;
 use plenary_core::{Clock, Digest, Moment};
 use plenary_node::home::keyfile;
 use plenary_procedure::values::Pid;
+use plenary_rpc::answer::Deliverable;
 use serde_json::json;
 
 use crate::{
@@ -75,6 +76,15 @@ async fn a_group_works_by_its_own_terms() {
     let call =
         "plenary deliverable call D1.1 --meeting 1 --key chair; curl -s $PLENARY_NODE/ $PLENARY_NODE/deliverables";
     says(&network, "2017-10-17 10:00", call, &["at 23:59:59 UTC", "17 October 2017, 23:59:59 UTC"]);
+    let (speaker, concern) = ([("participant", editor.as_str(), key("editor"))], named(b"concern\n"));
+    for (at, position, reservations) in [
+        ("2017-10-17T10:01:00Z", json!({ "call": "D1.1-C1", "value": "reservation", "text": concern }), vec![&editor]),
+        ("2017-10-17T10:02:00Z", json!({ "call": "D1.1-C1", "value": "support" }), vec![]),
+    ] {
+        record(&network, at, "position", &speaker, position).await;
+        let shown: Deliverable = network.client(NEWER).noun("D1.1").await.unwrap();
+        assert_eq!(json!(shown.call.unwrap().reservations), json!(reservations));
+    }
     let conclude = "for verb in patents close; do plenary deliverable $verb D1.1 --key chair; done
         echo agreed > statement.txt; echo concern > concern.txt
         plenary deliverable conclude D1.1 --statement statement.txt --reservations concern.txt --key chair";

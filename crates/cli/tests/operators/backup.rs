@@ -29,7 +29,7 @@ fn keys(home: &Path) -> Vec<[u8; 32]> {
 #[test]
 fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
     let machine = Machine::new();
-    machine.must("testnet up");
+    machine.must("testnet up --bare");
     let mut keygen = Command::new("ssh-keygen");
     keygen.args(["-q", "-t", "ed25519", "-N", "", "-C", "", "-f"]).arg(machine.path("operator-a"));
     assert!(keygen.status().unwrap().success());
@@ -81,7 +81,7 @@ fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
 #[test]
 fn what_is_damaged_or_in_the_way_is_not_restored() {
     let machine = Machine::new();
-    machine.must("testnet up --validators 1");
+    machine.must("testnet up --bare --validators 1");
     machine.register("one", "");
     let home = machine.node("secretariat");
     machine.must(&format!("backup create backup --home {}", home.display()));

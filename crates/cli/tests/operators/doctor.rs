@@ -67,7 +67,7 @@ fn replace(path: &Path, from: &str, to: &str) {
 #[test]
 fn each_failure_is_named_with_its_remedy() {
     let machine = Machine::new();
-    machine.must("testnet up");
+    machine.must("testnet up --bare");
     for id in ["one", "two", "three"] {
         machine.register(id, "");
     }
@@ -89,7 +89,11 @@ fn check_others(machine: &Machine) {
     machine.must("testnet stop regulator-b");
     machine.says("", 9, &["FAIL  agreement", "2 of 4", "3 are needed", "warn  regulator-b", "warn  university-c"]);
     machine.must("testnet start university-c regulator-b");
-    machine.says("", 0, &["4 of 4 validators are reachable", "warn  next-keys"]);
+    machine.says(
+        "",
+        0,
+        &["4 of 4 validators are reachable", "warn  next-keys", "warn  edition", "plenary network edition"],
+    );
 }
 
 /// The machine's clock is what the doctor is told; the node's own stays right.

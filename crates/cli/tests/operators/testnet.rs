@@ -34,6 +34,8 @@ fn a_network_is_started_stopped_and_deleted() {
     assert_eq!(up.data.matches("runs (").count(), 4, "{up:?}");
     assert!(up.talk.contains("next: plenary status"), "{up:?}");
     assert_eq!(machine.status_until("all records final, 4 of 4 validators reachable"), Some(0));
+    let checks = machine.must("status --ready").data;
+    assert!(checks.contains("edition 2 of the rules is in force") && !checks.contains("urgent"), "{checks}");
 
     // A second process in one home could contradict the first.
     let first = machine.node("secretariat");

@@ -62,7 +62,7 @@ impl Machine {
     /// A machine on which two validators run.
     fn with_two() -> Self {
         let machine = Self::new();
-        machine.must("testnet up --validators 2");
+        machine.must("testnet up --bare --validators 2");
         machine
     }
 

@@ -103,7 +103,7 @@ impl Ledger {
 
     pub(crate) fn begin() -> Self {
         let ledger = Self::new();
-        ledger.must("testnet up");
+        ledger.must("testnet up --bare");
         ledger.enrol();
         ledger
     }

@@ -64,7 +64,7 @@ fn a_demanded_witness_outlives_its_validators_and_stops_no_block() {
     let made = ledger.must("witness init --home observer --name observer.example/witness").data;
     let key = made.lines().find_map(|line| line.strip_prefix("witness    ")).unwrap();
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    ledger.must(&format!("testnet up --witness {key} http://127.0.0.1:{port}"));
+    ledger.must(&format!("testnet up --bare --witness {key} http://127.0.0.1:{port}"));
     serve(&mut ledger, port);
     ledger.enrol();
     let (url, genesis) = (ledger.url("operator-a"), ledger.network().join("genesis").display().to_string());

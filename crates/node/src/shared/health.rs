@@ -55,6 +55,7 @@ impl Shared {
             .chain(beside)
             .chain([self.redactions(&status)])
             .chain(self.succession())
+            .chain(self.first_edition())
             .chain(self.office_keys())
             .collect()
     }

@@ -78,6 +78,14 @@ impl Shared {
         check(true, format!("edition {edition} of the rules begins at {from}; {others}"), None)
     }
 
+    /// That no newer edition than the first is announced; a ledger that replays history chooses its own.
+    pub(crate) fn first_edition(&self) -> Option<Check> {
+        let is_first = execute::activations(&self.store.view().ok()?).ok()?.is_none();
+        let words = "edition 1 of the rules is in force, which has no passkeys, no invitations and no spare keys";
+        let check = Check { name: "edition", holds: true, words: words.to_owned(), since: None };
+        (is_first && self.store.ledger().genesis().clock == Clock::Wall).then_some(check)
+    }
+
     /// The time of the next block if it were closed now.
     ///
     /// A ledger that replays history has its own time: there it is later than any edition once this node has stopped.

@@ -75,7 +75,11 @@ mod tests {
     fn a_statement_is_read_with_what_newer_programs_add() {
         let own = Statement::own(Edition::Two);
         assert_eq!(Statement::decode(&own.encode()), Some(own.clone()));
-        assert!(own.has(2, &Edition::OPEN) && !own.has(2, &Digest::of(b"other")) && !own.has(3, &Edition::OPEN));
+        assert!(
+            own.has(2, &Edition::Two.digest().unwrap())
+                && !own.has(2, &Edition::OPEN)
+                && !own.has(3, &Edition::Two.digest().unwrap())
+        );
         assert_eq!(Statement::own(Edition::One).editions, []);
         let newer = br#"{"program":"9.1","editions":[],"speaks":["quic"]}"#;
         assert_eq!(Statement::decode(newer).map(|statement| statement.program).as_deref(), Some("9.1"));

@@ -74,7 +74,7 @@ mod tests {
         };
         let state = Activations {
             editions: vec![
-                activation(2, Edition::OPEN, "2018-01-01T00:00:00Z"),
+                activation(2, Edition::Two.digest().unwrap(), "2018-01-01T00:00:00Z"),
                 activation(3, Digest::of(b"vectors"), "2019-01-01T00:00:00Z"),
             ],
         };
@@ -84,7 +84,7 @@ mod tests {
         for (time, newest, expected) in [
             ("2017-12-31T23:59:59.999Z", Edition::One, Ok(Edition::One)),
             ("2018-01-01T00:00:00Z", Edition::Two, Ok(Edition::Two)),
-            ("2018-01-01T00:00:00Z", Edition::One, missing(2, Edition::OPEN, "2018-01-01T00:00:00Z")),
+            ("2018-01-01T00:00:00Z", Edition::One, missing(2, Edition::Two.digest().unwrap(), "2018-01-01T00:00:00Z")),
             ("2018-12-31T23:59:59.999Z", Edition::Two, Ok(Edition::Two)),
             ("2019-01-01T00:00:00Z", Edition::Two, third),
         ] {

@@ -53,6 +53,11 @@ pub struct RulesActivate {
     pub documents: Vec<Document>,
 }
 
+/// The first moment at which an edition can begin whose activation becomes final at `time`.
+pub fn earliest(founded: Moment, time: Moment) -> Moment {
+    time.plus_ms(NOTICE_MS.min(time.ms_since(founded)))
+}
+
 /// Rules L11 and L16.
 pub(crate) fn activate(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: RulesActivate = act.body()?;
@@ -78,7 +83,7 @@ pub(crate) fn activate(act: &mut Act<'_>) -> Result<(), Stop> {
     if body.digest.0 == Edition::OPEN && !act.context().replays {
         return Err(ValidatorRefusal::EditionOpen { edition: body.edition }.into());
     }
-    let earliest = now.plus_ms(NOTICE_MS.min(now.ms_since(founded)));
+    let earliest = earliest(founded, now);
     if body.from.0 < earliest {
         return Err(ValidatorRefusal::ShortNotice { from: body.from.0, earliest }.into());
     }

@@ -11,7 +11,7 @@ use thiserror::Error;
 pub enum Edition {
     /// The one that every ledger begins with.
     One,
-    /// The next one, which is still being written: only ledgers that replay the past can put it in force.
+    /// The one that operators put in force once their ledger is founded.
     Two,
 }
 
@@ -35,10 +35,10 @@ impl Edition {
 
     /// The digest of its vectors, SHA-256 over what `sha256sum` says of their files; none of the first, which no record
     /// puts in force.
-    pub const fn digest(self) -> Option<Digest> {
+    pub fn digest(self) -> Option<Digest> {
         match self {
             Self::One => None,
-            Self::Two => Some(Self::OPEN),
+            Self::Two => Digest::from_hex("7602af5505418641cc452e66043cd65f82cf77374d103768c25fb045c0d338a1"),
         }
     }
 

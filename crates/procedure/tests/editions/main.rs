@@ -7,7 +7,7 @@
 //! A next edition begins as a folder with lines to which the rules have yet to say something:
 //!
 //! ```text
-//! DRAFT=edition-2 cargo test --release -p plenary-procedure --test editions draft -- --ignored
+//! DRAFT=edition-3 cargo test --release -p plenary-procedure --test editions draft -- --ignored
 //! ```
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
@@ -25,8 +25,8 @@ use plenary_procedure::{record::RecordType, values::Edition};
 
 use text::{Case, Text};
 
-/// The files of the released editions, and their SHA-256.
-const RELEASED: [(&str, &str); 4] = [
+/// The files of the first edition, and their SHA-256; a later one has its digest in the program.
+const FIRST: [(&str, &str); 4] = [
     ("edition-1/records.txt", "sha256:ca9eef619a03e7a4ab9902d9d92f9d209f2b486c2fc7f5f257ced9486237c116"),
     ("edition-1/forms.txt", "sha256:4b5085a573c1c0164292982847944fd55a1f606ce70b75f92105028fa1c32e98"),
     ("edition-1/blocks.txt", "sha256:d5d2975fe34d5c6e9d99a37419e072d43d9e8e45497b7978d4679200ee71e1d2"),
@@ -50,10 +50,14 @@ fn read(name: &str) -> Text {
     Text::parse(&fs::read_to_string(path(name)).unwrap_or_else(|error| panic!("{name}: {error}")))
 }
 
-/// Replays a file of the first edition, and compares what the rules say with what stands there.
-fn replay(at: usize) {
+fn folder(edition: Edition) -> String {
+    format!("edition-{}", edition.number())
+}
+
+/// Replays a file of an edition, and compares what the rules say with what stands there.
+fn replay(edition: Edition, at: usize) {
     let (file, say) = FILES[at];
-    let text = read(&format!("edition-1/{file}.txt"));
+    let text = read(&format!("{}/{file}.txt", folder(edition)));
     let said = say(&text);
     assert_eq!(text.cases.len(), said.len());
     let differs = |(case, said): &(&Case, &String)| case.expected != **said;
@@ -68,28 +72,55 @@ fn replay(at: usize) {
 
 #[test]
 fn records_have_the_same_outcomes() {
-    replay(0);
+    replay(Edition::One, 0);
 }
 
 #[test]
 fn bodies_have_the_same_forms() {
-    replay(1);
+    replay(Edition::One, 1);
 }
 
 #[test]
 fn blocks_have_the_same_bytes() {
-    replay(2);
+    replay(Edition::One, 2);
 }
 
 #[test]
 fn random_sequences_have_the_same_bytes() {
-    replay(3);
+    replay(Edition::One, 3);
+}
+
+#[test]
+fn records_have_the_same_outcomes_in_edition_two() {
+    replay(Edition::Two, 0);
+}
+
+#[test]
+fn bodies_have_the_same_forms_in_edition_two() {
+    replay(Edition::Two, 1);
+}
+
+/// Ledgers name an edition by this digest, and auditors find it in the manual.
+#[test]
+fn a_closed_edition_has_the_digest_of_its_vectors() {
+    let manual = fs::read_to_string(path("../../../docs/protocol.md")).unwrap();
+    for edition in Edition::ALL {
+        let Some(digest) = edition.digest().filter(|digest| *digest != Edition::OPEN) else { continue };
+        let files = fs::read_dir(path(&folder(edition))).unwrap().map(|entry| entry.unwrap().path());
+        let line = |file: PathBuf| {
+            let sum = Digest::of(&fs::read(&file).unwrap());
+            format!("{}  {}\n", sum.to_hex(), file.file_name().unwrap().display())
+        };
+        let sums: String = files.collect::<BTreeSet<_>>().into_iter().map(line).collect();
+        assert_eq!(Digest::of(sums.as_bytes()), digest, "{} has changed", folder(edition));
+        assert!(manual.contains(&digest.to_string()), "docs/protocol.md lacks {digest}");
+    }
 }
 
 /// Vectors that are changed or left out belong to another edition.
 #[test]
 fn a_released_edition_stays_as_it_is() {
-    for (name, digest) in RELEASED {
+    for (name, digest) in FIRST {
         assert_eq!(Digest::of(&fs::read(path(name)).unwrap()).to_string(), digest, "{name} has changed");
     }
 }
@@ -98,14 +129,21 @@ fn a_released_edition_stays_as_it_is() {
 /// all, and stands in `tests/rules/editions.txt`.
 #[test]
 fn every_type_is_accepted_in_its_edition() {
-    let text = read("edition-1/records.txt");
-    let accepted = text.cases.iter().filter(|case| case.expected.starts_with("accepted"));
-    let seen: BTreeSet<String> = accepted.map(|case| records::type_of(&case.given)).collect();
-    let missing: Vec<_> = RecordType::all()
-        .filter(|record_type| record_type.about().since == Edition::One && *record_type != RecordType::RULES_ACTIVATE)
-        .filter(|record_type| !seen.contains(record_type.as_str()))
-        .collect();
-    assert!(missing.is_empty(), "no vector has {missing:?}");
+    for edition in Edition::ALL.into_iter().filter(|edition| edition.digest() != Some(Edition::OPEN)) {
+        let text = read(&format!("{}/records.txt", folder(edition)));
+        let (mut seen, mut judging) = (BTreeSet::new(), "1");
+        for case in &text.cases {
+            judging = case.given.strip_prefix("edition ").unwrap_or(judging);
+            if judging == edition.number().to_string() && case.expected.starts_with("accepted") {
+                seen.insert(records::type_of(&case.given));
+            }
+        }
+        let missing: Vec<_> = RecordType::all()
+            .filter(|record_type| record_type.about().since <= edition && *record_type != RecordType::RULES_ACTIVATE)
+            .filter(|record_type| !seen.contains(record_type.as_str()))
+            .collect();
+        assert!(missing.is_empty(), "no vector of {} has {missing:?}", folder(edition));
+    }
 }
 
 /// Writes what the rules say to the lines of an edition that is not released.
@@ -113,10 +151,13 @@ fn every_type_is_accepted_in_its_edition() {
 #[ignore = "it writes files"]
 fn a_draft_is_filled_in() {
     let edition = std::env::var("DRAFT").expect("DRAFT names a folder of tests/vectors/rules");
-    assert!(RELEASED.iter().all(|(name, _)| !name.starts_with(&edition)), "{edition} is released");
+    let is_closed = |known: Edition| folder(known) == edition && known.digest() != Some(Edition::OPEN);
+    assert!(!Edition::ALL.into_iter().any(is_closed), "{edition} is closed");
     for (file, say) in FILES {
         let name = format!("{edition}/{file}.txt");
-        let text = read(&name);
-        fs::write(path(&name), text.with(&say(&text))).unwrap();
+        if path(&name).exists() {
+            let text = read(&name);
+            fs::write(path(&name), text.with(&say(&text))).unwrap();
+        }
     }
 }

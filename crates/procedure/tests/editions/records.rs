@@ -22,6 +22,7 @@ use plenary_procedure::{
     state::SubjectState,
     values::Edition,
 };
+use plenary_tests::passkey::Authenticator;
 
 use crate::text::Text;
 
@@ -111,7 +112,7 @@ pub(crate) fn refused(refusal: &Refusal) -> String {
 ///
 /// Where the line of JSON does not state them, the record was signed at the
 /// time before it, when it also happened, and its signatures lapse a day later.
-/// The keys follow from their names.
+/// The keys follow from their names; one with `@` and a host is a passkey.
 pub(crate) struct Given<'a> {
     keys: &'a str,
     pub(crate) time: Moment,
@@ -141,8 +142,14 @@ impl<'a> Given<'a> {
             self.line.entry(field).or_insert(value);
         }
         let line = json::write_line(&self.line).unwrap();
-        let signatures: Vec<String> =
-            self.keys.split('+').map(|name| sign(&secret(name), &line, NAMESPACE).unwrap()).collect();
+        let by = |name: &str| {
+            if name.contains('@') {
+                Authenticator::of(name).sign(&line)
+            } else {
+                sign(&secret(name), &line, NAMESPACE).unwrap()
+            }
+        };
+        let signatures: Vec<String> = self.keys.split('+').map(by).collect();
         RecordFile::assemble(&line, &signatures).unwrap()
     }
 }
@@ -157,6 +164,7 @@ pub(crate) fn type_of(line: &str) -> String {
 ///
 /// A record begins with a number and the height of its block. The number says
 /// how many records come before it: they are the last ones above it with each smaller number.
+/// A line `edition 2` says which edition judges those below it, and `edition 2 wall` that the ledger has a real clock.
 pub(crate) fn say(text: &Text) -> Vec<String> {
     let mut cases = text.cases.iter();
     let genesis = cases.next().unwrap().given.clone() + "\n";
@@ -165,7 +173,15 @@ pub(crate) fn say(text: &Text) -> Vec<String> {
     let mut said = vec![format!("states {}\n", stored(states.iter().map(|(subject, state)| (subject, state))))];
     founded.put(states);
     let mut held = vec![founded];
+    let (mut edition, mut clock) = (Edition::One, genesis.clock);
     for case in cases {
+        if let Some(words) = case.given.strip_prefix("edition ") {
+            let (number, wall) = words.split_once(' ').unwrap_or((words, ""));
+            edition = Edition::ALL.into_iter().find(|edition| edition.number().to_string() == number).unwrap();
+            clock = if wall == "wall" { Clock::Wall } else { genesis.clock };
+            said.push(String::new());
+            continue;
+        }
         let mut words = case.given.splitn(3, ' ');
         let mut number = || words.next().unwrap().parse::<u64>().unwrap();
         let (before, height) = (usize::try_from(number()).unwrap(), number());
@@ -179,8 +195,8 @@ pub(crate) fn say(text: &Text) -> Vec<String> {
             time,
             grace_ms: genesis.grace_s * 1_000,
             founded: genesis.time,
-            replays: genesis.clock == Clock::Replay,
-            edition: Edition::One,
+            replays: clock == Clock::Replay,
+            edition,
         };
         let file = given.file(&ledger);
         said.push(match apply(&file, &context, &next) {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::rows::{document, secret, who};
 use plenary_core::{hash::Digest, signature::MemberKey};
-use plenary_procedure::values::document::manifest;
+use plenary_procedure::values::{Edition, document::manifest};
 
 /// The offsets of the places where the group met; `UTC+14:00` has that one all the year.
 pub(crate) fn zone(name: &str) -> Value {
@@ -262,7 +262,7 @@ pub(crate) fn body(record_type: &str) -> Value {
         "validators.change" => json!({"epoch": 1, "seats": ["one", "two", "three"], "before": ["one", "two", "three"]}),
         "validators.close" => json!({"epoch": 0, "before": ["one", "two", "three"], "seen": 6}),
         "rules.activate" => json!({
-            "edition": 2, "digest": format!("sha256:{}", "0".repeat(64)), "from": "2018-02-01T00:00:00Z",
+            "edition": 2, "digest": Edition::Two.digest().unwrap().to_string(), "from": "2018-02-01T00:00:00Z",
         }),
         "document.attest" => json!({
             "document": "DLT-I-001", "manifest": manifest(&[document("contribution")]).to_string(),

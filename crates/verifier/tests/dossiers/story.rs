@@ -1,7 +1,7 @@
 //! The group whose dossiers the vectors are: made up from the first word to the last.
 
 use plenary_core::{commitment::Disclosure, commitment::Salt, hash::Digest};
-use plenary_procedure::values::{Document, document::manifest};
+use plenary_procedure::values::{Document, Edition, document::manifest};
 use plenary_tests::{
     keys::{key, name, pid},
     ledger::{Ledger, Validators},
@@ -254,7 +254,7 @@ pub(crate) fn judged_anew() -> Ledger {
         "2017-06-06T10:00:00Z",
         "rules.activate",
         &[0, 1, 2].map(|at| ("operator", operators[at], operators[at])),
-        json!({"edition": 2, "digest": Digest::ZERO.to_string(), "from": "2017-06-20T10:00:00Z"}),
+        json!({"edition": 2, "digest": Edition::Two.digest().unwrap().to_string(), "from": "2017-06-20T10:00:00Z"}),
     );
     let signers = [
         ("organization", "org-a", "org-a"),

@@ -73,6 +73,10 @@ pub fn warning(check: &str, words: &str) -> Option<&'static str> {
         "participation" if words.contains("took it away") => {
             Some("nothing, unless this node should have kept its seat")
         }
+        "edition" => Some(
+            "once the founders are registered, operators of a quorum put the newest one in force: plenary network \
+             edition writes the form",
+        ),
         "next-edition" => Some("install a newer version of plenary on this machine before then"),
         "next-keys" => Some(
             "each operator publishes their own: plenary validators prepare, then plenary record make \

@@ -36,6 +36,7 @@ pub fn write(genesis: &Genesis, keys: &[PathBuf], out: &Path, screen: &mut Scree
     }
     screen.json(&json!({ "forms": forms.keys().map(|name| out.join(name)).collect::<Vec<_>>() }))?;
     screen.say("write the name, the country and the category of each organisation into its form");
+    screen.say("once all are registered, they put the newest rules in force: plenary network edition writes that form");
     screen.next(&format!("plenary organization register {}/FORM --key SECRETARIAT    (each)", quoted(out)));
     Ok(Exit::Done)
 }

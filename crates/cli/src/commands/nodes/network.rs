@@ -13,6 +13,7 @@
 //! fingerprint with the one that was published, and the nodes prove their names to each other.
 
 mod continuation;
+mod edition;
 
 use std::{
     collections::BTreeMap,
@@ -143,6 +144,9 @@ pub fn run(verb: &NetworkVerb, options: &Options, machine: &Machine, screen: &mu
         NetworkVerb::Register { invitation, keys, out } => {
             founders::write(&read(invitation)?.genesis, keys, out, screen)
         }
+        NetworkVerb::Edition { within, out } => {
+            edition::write(*within, out, &Session::open(Settings::gather(options, machine)?, machine)?, screen)
+        }
         NetworkVerb::Invite { address, out } => {
             let session = Session::open(Settings::gather(options, machine)?, machine)?;
             invite(&home()?, *address, out, (&session, screen))
@@ -260,6 +264,7 @@ fn create(
         .say(&format!("wrote {}: send it to all founders, and publish the fingerprint by another way", out.display()));
     screen
         .say("once the ledger runs, register the founders with their keys: plenary network register writes the forms");
+    screen.say("then they put the newest rules in force, for passkeys and invitations: plenary network edition");
     screen.done(&format!("plenary network join {} --anchor {}    (each founder)", quoted(out), invitation.ledger()))
 }
 

@@ -77,6 +77,11 @@ pub struct Register {
 }
 
 impl Register {
+    /// Who runs each of the present validators.
+    pub fn operators(&self) -> impl ExactSizeIterator<Item = &Name> {
+        self.seats.iter().map(|seat| &seat.organization.0)
+    }
+
     /// The present validators: their names in the ledger and on the network.
     pub fn peers(&self) -> impl Iterator<Item = (&Name, String)> {
         self.seats.iter().filter_map(|seat| Some((&seat.name.0, peer_name(seat.peer.0.as_bytes())?)))

@@ -69,8 +69,7 @@ impl Stage {
         let stage = Self { network, runtime, post, _alone };
         let operator = json!({ "id": "operator-a", "title": "Operator A", "country": "CH", "category": "sector-member", "key": stage.key("operator-a") });
         stage.record_at(long_ago, "organization.register", &[("secretariat", "tsb")], operator);
-        let edition =
-            json!({ "edition": 2, "digest": Text(Edition::OPEN), "from": Text(long_ago.plus_ms(10 * 86_400_000)) });
+        let edition = json!({ "edition": 2, "digest": Text(Edition::Two.digest().unwrap()), "from": Text(long_ago.plus_ms(10 * 86_400_000)) });
         stage.record_at(long_ago, "rules.activate", &NODES.map(|node| ("operator", node))[..3], edition);
         stage
     }
