@@ -124,6 +124,13 @@ fn a_secretariat_runs_a_group_of_150() {
     week::play(&stage, &mut office, &people);
     news::check(&stage, &mut office, &people);
     terminal::check(&stage);
+    // Every name and every title of this group has one of these words.
+    for mail in &stage.post.kept.lock().unwrap().mails {
+        assert!(
+            ["person", "synthetic", "@"].iter().all(|word| !mail.subject.to_lowercase().contains(word)),
+            "{mail:?}"
+        );
+    }
 }
 
 fn bring_in(stage: &Stage, office: &mut Person) -> Vec<Client> {

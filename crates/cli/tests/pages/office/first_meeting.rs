@@ -1,6 +1,6 @@
 //! From a ledger without a group to the list of its first meeting, in browsers; then somebody has their name erased.
 
-use std::{fs, path::Path, process::Command};
+use std::{collections::BTreeSet, fs, path::Path, process::Command};
 
 use super::{NODES, NOTICE, Stage, admit, post::Mail};
 use crate::{
@@ -34,28 +34,26 @@ fn a_group_comes_to_its_first_meeting_in_pages_alone() {
         (stage.organization("tsb").unwrap(), Person::of_site(stage.site("operator-a"), true).unwrap());
     let codes: Vec<String> = invite(&stage, &mut office).iter().map(|mail| join(&mut phone, mail)).collect();
     assert!(stage.stranger("tsb").get("participants").contains("Nobody is enrolled yet"));
+    back_up(&stage, "invitations");
     assert_eq!(holding(&stage.network.path().join("nodes"), "zephyrine"), Vec::<String>::new());
     office.open("invitations");
     office.look("invitations");
     admit(&mut office, &codes);
     stage.post.wait("You are admitted", 12);
     // The parent group's node tells everybody; the secretariat's does not vouch for its own pages.
-    let told = || {
-        stage
-            .post
-            .wait("You have signed participant.join", 12)
-            .iter()
-            .filter(|it| it.from == "node@tsag.example")
-            .count()
+    let told = |from: &str| {
+        let mails = stage.post.wait("You have signed participant.join", 12);
+        mails.into_iter().filter(|it| it.from == from).collect::<Vec<_>>()
     };
-    stage.until("the other node has told everybody", || told() == 12);
-    let by_office =
-        stage.post.wait("You have signed participant.join", 12).into_iter().filter(|it| it.from == "node@tsb.example");
-    assert!(by_office.into_iter().all(|it| it.text.contains(&format!("signed this at {}", stage.site("operator-a")))));
+    stage
+        .until("both nodes have told", || (told("node@tsag.example").len(), told("node@tsb.example").len()) == (12, 6));
+    let elsewhere = format!("signed this at {}", stage.site("operator-a"));
+    assert!(told("node@tsb.example").iter().all(|it| it.text.contains(&elsewhere)));
     assert_eq!(stage.post.wait("You have signed participant.admit", 1)[0].from, "node@tsag.example");
     meet(&stage, [&mut parent, &mut office, &mut phone]);
     lose_the_phone(&stage, [&mut parent, &mut office, &mut phone]);
     audit(&stage);
+    back_up(&stage, "keys");
     erase(&stage, [&mut parent, &mut office, &mut phone]);
     for mail in &stage.post.kept.lock().unwrap().mails {
         assert!(NAMES.iter().all(|name| !mail.subject.contains(name)) && !mail.subject.contains('@'), "{mail:?}");
@@ -189,6 +187,20 @@ fn has_file(folder: &Path, name: &str) -> bool {
 fn holding(folder: &Path, word: &str) -> Vec<String> {
     let found = Command::new("grep").args(["-rils", "-D", "skip", word]).arg(folder).output().unwrap();
     text(&found).lines().map(str::to_owned).collect()
+}
+
+/// The contents of the files below a folder.
+fn contents(folder: &Path) -> BTreeSet<Vec<u8>> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    paths.flat_map(|path| if path.is_dir() { contents(&path) } else { [fs::read(path).unwrap()].into() }).collect()
+}
+
+/// Makes a backup while a part of the vault holds everybody. What is encrypted no search for a name would find in it.
+fn back_up(stage: &Stage, part: &str) {
+    stage.must(&format!("backup create nodes/with-{part} --home nodes/tsb"));
+    let held = contents(&stage.network.home("tsb").path().join("vault").join(part));
+    assert!(NAMES.len() <= held.len(), "{part}");
+    assert!(held.is_disjoint(&contents(&stage.network.path().join(format!("nodes/with-{part}")))), "{part}");
 }
 
 fn own_mail(stage: &Stage) -> Mail {

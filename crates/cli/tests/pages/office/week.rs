@@ -3,7 +3,7 @@
 use plenary_node::clock;
 use plenary_procedure::values::Text;
 use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{
     Stage,
@@ -156,8 +156,49 @@ pub(super) fn play(stage: &Stage, office: &mut Person, people: &[Client]) {
     let saved = save(stage, office, "contributions?as=csv");
     compare(office, &format!("sheet={saved}"));
     office.reads("0 new, 10 known, 0 wrong");
+    filled_in(stage, &people[3]);
+    wrong_rows(stage, office);
     correct(office, &people[1]);
     search(stage, office, people);
+}
+
+/// The third row of the sheet has become the third contribution.
+fn filled_in(stage: &Stage, author: &Client) {
+    let answer = stage.stranger("tsb").get("contributions/DEMO-I-003.json");
+    let it: Value = serde_json::from_str(answer.split_once("\r\n\r\n").unwrap().1).unwrap();
+    assert_eq!(
+        json!([it["title"], it["author"], it["sources"], it["meeting"]]),
+        json!(["SYNTHETIC idea 3", author.who(), ["operator-a", "universite-3-s-a"], "2"])
+    );
+    let file = plenary_core::Digest::of(b"SYNTHETIC: on numbers and ledger 3");
+    assert!(author.get("contributions/DEMO-I-003").contains(&file.to_string()));
+}
+
+/// Lists of the other kinds than people, each row of which is wrong.
+fn wrong_rows(stage: &Stage, office: &mut Person) {
+    let organisations = [
+        ("New Firm,,Academia", "it has no country; fill in the column country"),
+        ("Operator A,Kenya,", "it is known with another country; correct the row"),
+    ];
+    let registrations = [
+        ("Nobody Known,Online,2", "it means nobody who is admitted; invite and admit the person first"),
+        ("Person030 Synthetic,Online,9", "its meeting is not announced; write the meeting's number"),
+    ];
+    let contributions = [
+        ("SYNTHETIC stray,Nowhere Ltd,", "its organisation is not registered; bring in the organisations first"),
+        ("SYNTHETIC bare,Operator A,lost.txt", "not exactly one of the files has its name; choose that file too"),
+    ];
+    for (headings, rows) in [
+        ("Organisation,Country,Membership", organisations),
+        ("Name,Participation,Meeting", registrations),
+        ("Title,Source,File", contributions),
+    ] {
+        let sheet = stage.file("wrong.csv", &format!("{headings}\n{}\n{}\n", rows[0].0, rows[1].0));
+        office.open("me");
+        compare(office, &format!("sheet={sheet}"));
+        office.reads("0 new, 0 known, 2 wrong");
+        (2..).zip(rows).for_each(|(row, (_, told))| office.reads(&format!("Row {row}: {told}")));
+    }
 }
 
 fn correct(office: &mut Person, author: &Client) {
