@@ -9,12 +9,11 @@ use plenary_procedure::{
     values::Pid,
 };
 use plenary_rpc::{
-    answer::{Action, Deliverable, Group, Meeting, Participant, PositionLine, Registrant, Role},
+    answer::{Action, Deliverable, Group, Meeting, Role},
     fault::Fault,
     json::Time,
     reader::{Params, Reader},
 };
-use serde::de::DeserializeOwned;
 
 /// When something is.
 #[derive(Clone, Copy, Debug)]
@@ -25,10 +24,14 @@ pub enum When {
     Due(Moment),
 }
 
-/// Whom a date concerns, by their ids.
+/// Whom a date concerns. That is looked up for one member at a time, since a group may have thousands.
 #[derive(Clone, Debug)]
 enum Concern {
-    AllBut(BTreeSet<String>),
+    Everybody,
+    /// Those who have not registered for the meeting of this subject.
+    Unregistered(String),
+    /// Those who are asked in this deliverable's call, and have not answered.
+    Silent(Box<Deliverable>),
     Only(BTreeSet<String>),
 }
 
@@ -56,11 +59,16 @@ pub struct Appointment {
 
 impl Appointment {
     /// Whether somebody has yet to see to it.
-    pub fn concerns(&self, who: &str) -> bool {
-        match &self.concern {
-            Concern::AllBut(done) => !done.contains(who),
+    pub fn concerns(&self, reader: Reader<'_>, who: &str) -> Result<bool, Fault> {
+        Ok(match &self.concern {
+            Concern::Everybody => true,
+            Concern::Unregistered(meeting) => {
+                let found = reader.state::<state::Registration>(&format!("{meeting}/registration/{who}"))?;
+                found.is_none_or(|it| it.mode.is_none())
+            }
+            Concern::Silent(deliverable) => owes_answer(reader, deliverable, who)?,
             Concern::Only(some) => some.contains(who),
-        }
+        })
     }
 }
 
@@ -75,17 +83,41 @@ pub fn of(reader: Reader<'_>, group: &Group) -> Result<Vec<Appointment>, Fault> 
     Ok(dates.found)
 }
 
+/// Whether somebody is asked in a deliverable's latest call, and has answered neither alone nor as a delegate.
+pub fn owes_answer(reader: Reader<'_>, deliverable: &Deliverable, who: &str) -> Result<bool, Fault> {
+    let (group, Some(call)) = (&deliverable.group, &deliverable.call) else { return Ok(false) };
+    let organization = delegated_by(reader, group, who)?;
+    for by in [who].into_iter().chain(organization.as_deref()) {
+        if deliverable.objections.iter().any(|it| it.call == call.id && it.by == by)
+            || reader.state::<state::PositionState>(&format!("{group}/call/{}/position/{by}", call.id))?.is_some()
+        {
+            return Ok(false);
+        }
+    }
+    Ok(!came_later(reader, deliverable, who, organization.as_deref())?)
+}
+
+/// The organisation whose delegate somebody is.
+fn delegated_by(reader: Reader<'_>, group: &str, who: &str) -> Result<Option<String>, Fault> {
+    let person = reader.state::<state::Participant>(&format!("{group}/participant/{who}"))?;
+    let Some((id, pid)) = person.and_then(|it| it.organization).zip(Pid::parse(who)) else { return Ok(None) };
+    let role = reader.state::<state::Role>(&format!("{group}/role/delegate/{id}"))?;
+    Ok(role.filter(|role| role.is_held_by(&pid, reader.view().now())).map(|_| id.to_string()))
+}
+
 /// Whether somebody has come after the deliverable's call was opened, and can only comment on it (R114).
-pub fn came_later(reader: Reader<'_>, deliverable: &Deliverable, pid: &str) -> Result<bool, Fault> {
+fn came_later(
+    reader: Reader<'_>,
+    deliverable: &Deliverable,
+    pid: &str,
+    delegated_by: Option<&str>,
+) -> Result<bool, Fault> {
     let (group, own) = (&deliverable.group, format!("{}/participant/{pid}", deliverable.group));
     let call =
         reader.state::<state::Deliverable>(&format!("{group}/deliverable/{}", deliverable.id))?.and_then(|it| it.call);
     let Some((call, person)) = call.zip(reader.state::<state::Participant>(&own)?) else { return Ok(false) };
     // A delegate speaks for an organisation, which may have been there before.
-    if let Some(id) = &person.organization
-        && let Some((role, pid)) =
-            reader.state::<state::Role>(&format!("{group}/role/delegate/{id}"))?.zip(Pid::parse(pid))
-        && role.is_held_by(&pid, reader.view().now())
+    if let Some(id) = delegated_by
         && reader
             .state::<state::Organization>(&format!("organization/{id}"))?
             .is_some_and(|it| it.registered <= call.opened)
@@ -117,13 +149,8 @@ impl Dates<'_> {
             page: format!("{kind}s/{id}"),
             revision: found.map_or(0, |it| it.slot.chain.count),
             is_cancelled: false,
-            concern: Concern::AllBut(BTreeSet::new()),
+            concern: Concern::Everybody,
         })
-    }
-
-    fn list<T: DeserializeOwned>(&self, method: &str, id: &str) -> Result<Vec<T>, Fault> {
-        let params = Params::from_iter([("id".into(), format!("{}/{id}", self.group.id).into())]);
-        Ok(self.reader.walk(method, params, usize::MAX)?.0)
     }
 
     fn holders(&self, role: &str) -> Vec<String> {
@@ -144,8 +171,7 @@ impl Dates<'_> {
         };
         self.found.push(due("contributions", "Contributions are due", it.contributions.instant));
         if it.closed.is_none() {
-            let registered = self.list::<Registrant>("meeting_listParticipants", &it.id)?;
-            let concern = Concern::AllBut(registered.into_iter().map(|it| it.participant).collect());
+            let concern = Concern::Unregistered(format!("{}/meeting/{}", it.group, it.id));
             let ends = it.registration.as_ref().map(|deadline| deadline.instant);
             let ends = ends.map_or_else(|| self.registration_by_terms(it, first), |ends| Ok(Some(ends)))?;
             self.found
@@ -165,16 +191,9 @@ impl Dates<'_> {
     fn deliverable(&mut self, it: &Deliverable) -> Result<(), Fault> {
         let about = ("deliverable", it.id.as_str(), it.title.as_str());
         if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open") {
-            let positions = self.list::<PositionLine>("deliverable_listPositions", &it.id)?;
-            let objectors = it.objections.iter().filter(|it| it.call == call.id).map(|it| it.by.clone());
-            let answered = positions.into_iter().map(|it| it.by).chain(objectors);
-            let mut done: BTreeSet<String> =
-                answered.flat_map(|by| self.holders(&format!("delegate/{by}")).into_iter().chain([by])).collect();
-            for person in self.reader.all::<Participant>(&it.group)? {
-                done.extend(came_later(self.reader, it, &person.id)?.then_some(person.id));
-            }
+            let concern = Concern::Silent(Box::new(it.clone()));
             let ends = self.about(about, format!("Call {} ends", call.id), When::Due(call.closes.0))?;
-            self.found.push(Appointment { id: format!("call/{}", call.id), concern: Concern::AllBut(done), ..ends });
+            self.found.push(Appointment { id: format!("call/{}", call.id), concern, ..ends });
         }
         let state = self.reader.state::<state::Deliverable>(&format!("{}/deliverable/{}", it.group, it.id))?;
         for objection in

@@ -2,13 +2,13 @@
 
 use askama::Template;
 use plenary_core::Moment;
-use plenary_office::dates::came_later;
+use plenary_office::dates::owes_answer;
 use plenary_procedure::{
     record::{Capacity, RecordType as Act},
     values::Pid,
 };
 use plenary_rpc::{
-    answer::{Deliverable, Meeting, PositionLine},
+    answer::{Deliverable, Meeting},
     challenge::Requester,
     json::Time,
 };
@@ -125,17 +125,14 @@ impl<'a> Tasks<'a> {
     fn deliverable(&mut self, it: &Deliverable) -> Result<(), PageError> {
         let (request, what) = (self.request, self.link("deliverables", &it.id));
         let is_own = |by: &str| request.offices.is(by) || request.offices.holds(Capacity::Delegate, by);
-        if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open" && self.now <= call.closes.0) {
-            let positions = request.walk::<PositionLine>("deliverable_listPositions", request.of_id(&it.id))?.items;
-            let has_answered = positions.iter().any(|it| is_own(&it.by))
-                || it.objections.iter().any(|it| it.call == call.id && is_own(&it.by));
-            let is_late = came_later(request.reader, it, request.offices.who().unwrap_or_default())?;
-            if !has_answered && !is_late && request.offices.holds(Capacity::Participant, "") {
-                let summary = format!("The group is asked whether it agrees to “{}”", it.title);
-                self.own.push(
-                    Task::new(what.clone(), summary, offer::answers(request, call)).until(Some(call.closes.0), request),
-                );
-            }
+        if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open" && self.now <= call.closes.0)
+            && request.offices.holds(Capacity::Participant, "")
+            && owes_answer(request.reader, it, request.offices.who().unwrap_or_default())?
+        {
+            let summary = format!("The group is asked whether it agrees to “{}”", it.title);
+            self.own.push(
+                Task::new(what.clone(), summary, offer::answers(request, call)).until(Some(call.closes.0), request),
+            );
         }
         for line in it.objections.iter().filter(|line| objection::is_open(line)) {
             let summary = format!("Objection {}, {}", line.id, objection::answered(line.responses.0));

@@ -1,7 +1,7 @@
 //! Meetings and deadlines as iCalendar (RFC 5545): whole days and UTC, so that no table of a zone is needed.
 
 use plenary_core::{Date, Moment};
-use plenary_office::dates::{self, Appointment, When};
+use plenary_office::dates::{self, When};
 use plenary_rpc::answer::Group;
 
 use crate::page::{Heading, PageError, PageRequest};
@@ -21,10 +21,13 @@ pub(super) fn write(
     let mut lines: Vec<String> =
         ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Plenary//Calendar//EN"].map(str::to_owned).into();
     lines.push(format!("X-WR-CALNAME:{short}{}", who.map_or("", |_| ": my work")));
-    // What is cancelled says so until it would have been over, and then goes.
-    let is_shown =
-        |it: &Appointment| who.is_none_or(|who| it.concerns(who)) && (!it.is_cancelled || Some(now) <= end(it.when));
-    for it in dates::of(request.reader, group)?.into_iter().filter(is_shown) {
+    for it in dates::of(request.reader, group)? {
+        // What is cancelled says so until it would have been over, and then goes.
+        if (it.is_cancelled && end(it.when) < Some(now))
+            || !who.map_or(Ok(true), |who| it.concerns(request.reader, who))?
+        {
+            continue;
+        }
         // Not every calendar shows the status.
         let (status, mark) = if it.is_cancelled { ("CANCELLED", "Cancelled: ") } else { ("CONFIRMED", "") };
         lines.extend([

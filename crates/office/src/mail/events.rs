@@ -79,7 +79,8 @@ pub(super) fn of_deadlines(office: &Office, settings: &MailSettings, queue: &mut
                 && (now..=now.plus_ms(NEAR_MS)).contains(&due)
                 && queue.enters(format!("{name}/{} {due}", date.id), due, now)
             {
-                for pid in people.iter().filter(|pid| date.concerns(pid)) {
+                // Who cannot be looked up now is looked up again when the mail is written.
+                for pid in people.iter().filter(|pid| date.concerns(office.reader(), pid).unwrap_or(true)) {
                     queue.add(format!("{name}/{pid}"), Event::Near(date.id.clone(), Text(due)), now);
                 }
             }

@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::queue::Event;
 use crate::{
     Office,
-    dates::{self, When},
+    dates::{self, Appointment, When},
     error::OfficeError,
     invitation::Invitation,
     subscription::Topic,
@@ -197,10 +197,9 @@ impl Writer<'_> {
     fn reminder(&self, id: &str, due: Moment) -> Result<Option<Letter>, OfficeError> {
         let Some(name) = self.to.group.as_ref().filter(|_| self.office.view.now() <= due) else { return Ok(None) };
         let group = self.group(name)?;
-        let mut dates = dates::of(self.office.reader(), &group)?
-            .into_iter()
-            .filter(|it| !it.is_cancelled && it.concerns(self.to.who.as_str()));
-        Ok(dates.find(|it| it.id == id && matches!(it.when, When::Due(it) if it == due)).map(|it| {
+        let is_it = |it: &Appointment| !it.is_cancelled && it.id == id && matches!(it.when, When::Due(it) if it == due);
+        let Some(it) = dates::of(self.office.reader(), &group)?.into_iter().find(is_it) else { return Ok(None) };
+        Ok(it.concerns(self.office.reader(), self.to.who.as_str())?.then(|| {
             let text = format!(
                 "{}: {}.\n\n{}\n{}/groups/{name}/{}\n",
                 it.summary,
