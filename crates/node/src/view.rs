@@ -178,6 +178,12 @@ impl View for NodeView {
     }
 
     fn block(&self, height: Height) -> Result<Option<BlockView>, ViewError> {
+        let Some(outline) = self.outline(height)? else { return Ok(None) };
+        let records = self.read(|view| view.block(height))?.map(|block| block.records).unwrap_or_default();
+        Ok(Some(BlockView { records: records.iter().map(|record| id_of(record)).collect(), ..outline }))
+    }
+
+    fn outline(&self, height: Height) -> Result<Option<BlockView>, ViewError> {
         let found = self.read(|view| {
             let head = view.head();
             if head.height < height {
@@ -192,10 +198,9 @@ impl View for NodeView {
             let first = Height::GENESIS.next().map(|first| view.header(first)).transpose()?.flatten();
             let genesis = first.map_or(head.block, |first| first.parent);
             let seal = view.seal(log.size)?;
-            let records = view.block(height)?.map(|block| block.records).unwrap_or_default();
-            Ok(Some((header, genesis, log, seal, records, view.certificate(height)?)))
+            Ok(Some((header, genesis, log, seal, view.certificate(height)?)))
         })?;
-        let Some((header, genesis, log, Some(seal), records, certificate)) = found else { return Ok(None) };
+        let Some((header, genesis, log, Some(seal), certificate)) = found else { return Ok(None) };
         let signers = certificate.and_then(|bytes| CommitCertificate::decode(&bytes).ok()).map(|certificate| {
             certificate.votes().filter_map(|vote| Name::parse(&self.shared.name_of(&vote.author))).collect()
         });
@@ -204,7 +209,7 @@ impl View for NodeView {
             parent: header.map(|header| header.parent),
             log,
             seal,
-            records: records.iter().map(|record| id_of(record)).collect(),
+            records: Vec::new(),
             signers: signers.unwrap_or_default(),
         }))
     }

@@ -20,6 +20,12 @@ pub struct Participation {
 impl Participation {
     /// Counts them; whoever takes part without any stands with none.
     pub fn of(participants: &[Participant], contributions: &[Contribution]) -> Self {
+        let standing = contributions.iter().filter(|contribution| contribution.standing != "withdrawn");
+        Self::of_senders(participants, standing.map(|it| (it.author.clone(), it.sources.clone())))
+    }
+
+    /// The same, of the author and the sources of each contribution that counts.
+    pub fn of_senders(participants: &[Participant], sent: impl Iterator<Item = (Option<String>, Vec<String>)>) -> Self {
         let (mut counts, mut merged) = (Self::default(), BTreeMap::new());
         for participant in participants {
             if let Some(into) = &participant.merged_into {
@@ -29,10 +35,10 @@ impl Participation {
             counts.people.insert(participant.id.clone(), 0);
             counts.organizations.extend(participant.organization.clone().map(|id| (id, 0)));
         }
-        for contribution in contributions.iter().filter(|contribution| contribution.standing != "withdrawn") {
-            let names = std::iter::successors(contribution.author.as_ref(), |pid| merged.get(pid).copied());
+        for (author, sources) in sent {
+            let names = std::iter::successors(author.as_ref(), |pid| merged.get(pid).copied());
             count(&mut counts.people, names.take(participants.len()).last());
-            count(&mut counts.organizations, &contribution.sources);
+            count(&mut counts.organizations, &sources);
         }
         counts
     }

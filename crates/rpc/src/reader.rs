@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use plenary_core::{Digest, Outcome, RecordFile};
+use plenary_core::{Digest, Outcome, RecordFile, Subject};
 use plenary_procedure::state::Noun;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, value::RawValue};
@@ -15,10 +15,15 @@ use crate::{
     fault::Fault,
     methods::{self, Arguments, Handler, Method, deliverable},
     reason::Reason,
-    view::View,
+    view::{SubjectView, View},
 };
 
-pub use crate::methods::{events::cursor, ledger::preview::judge as preview, method::Context, node::validator::epoch};
+pub use crate::methods::{
+    events::cursor,
+    ledger::{preview::judge as preview, record::is_position},
+    method::Context,
+    node::validator::epoch,
+};
 
 static METHODS: LazyLock<Vec<Method>> = LazyLock::new(methods::all);
 
@@ -50,6 +55,17 @@ impl<'a> Reader<'a> {
     /// The state of a subject, such as `fg-dlt/group`, if it is recorded and of that kind.
     pub fn state<T: Noun>(&self, subject: &str) -> Result<Option<T>, Fault> {
         Ok(methods::subjects::state(self.view, subject)?.map(|(_, state)| state))
+    }
+
+    /// The subjects directly under a prefix such as `fg-dlt/meeting/`, after `after`, at most `most`; and whether it
+    /// has more. To look through many, these cost a fraction of a list's answers.
+    pub fn children(
+        &self,
+        prefix: &str,
+        after: Option<Subject>,
+        most: usize,
+    ) -> Result<(Vec<SubjectView>, bool), Fault> {
+        methods::subjects::children(self.view, prefix, after, most)
     }
 
     /// What a list holds, page by page until `most` are there; and whether it has more.

@@ -412,6 +412,11 @@ pub trait View: Send + Sync + 'static {
     /// A block.
     fn block(&self, height: Height) -> Result<Option<BlockView>, ViewError>;
 
+    /// A block whose `records` may be left out, since each has to be read for its id; its seal says how many they are.
+    fn outline(&self, height: Height) -> Result<Option<BlockView>, ViewError> {
+        self.block(height)
+    }
+
     /// An entry of the log, byte for byte.
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, ViewError>;
 

@@ -208,7 +208,7 @@ fn list_blocks(view: &dyn View, arguments: &Arguments) -> Result<Page<BlockLine>
     let mut more = next <= cursor.height;
     while more && items.len() < arguments.limit() {
         let unsound = || Fault::new(Reason::INTERNAL, "a block within the ledger cannot be found");
-        let block = Height::new(next).map(|height| view.block(height)).transpose()?.flatten().ok_or_else(unsound)?;
+        let block = Height::new(next).map(|height| view.outline(height)).transpose()?.flatten().ok_or_else(unsound)?;
         items.push(block_line(block));
         more = match order {
             Order::Oldest => {
@@ -231,7 +231,7 @@ fn block_line(block: BlockView) -> BlockLine {
         time: Time(block.seal.time),
         id: Hash(*block.id.digest()),
         proposer: block.seal.proposer.map(|name| name.to_string()),
-        records: Number(u64::try_from(block.records.len()).unwrap_or(u64::MAX)),
+        records: Number(block.seal.count),
     }
 }
 

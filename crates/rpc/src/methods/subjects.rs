@@ -161,6 +161,32 @@ pub(crate) fn page<T>(
     Ok(cursor.page(items, at, &scope))
 }
 
+/// The subjects that stand directly under `prefix`, after `after`, at most `most`; and whether there are more.
+pub(crate) fn children(
+    view: &dyn View,
+    prefix: &str,
+    mut after: Option<Subject>,
+    most: usize,
+) -> Result<(Vec<SubjectView>, bool), Fault> {
+    let above = |it: &SubjectView| Some(it.subject.as_str().strip_prefix(prefix)?.split_once('/')?.0.to_owned());
+    let mut found = Vec::new();
+    while found.len() <= most {
+        let read = view.subjects(prefix, after.as_ref(), STRIDE_MAX)?;
+        // What stands deeper is left out in one step.
+        after = read.last().and_then(|last| match above(last) {
+            Some(child) => last_under(&format!("{prefix}{child}")),
+            None => Some(last.subject.clone()),
+        });
+        found.extend(read.into_iter().filter(|it| above(it).is_none()));
+        if after.is_none() {
+            break;
+        }
+    }
+    let has_more = most < found.len();
+    found.truncate(most);
+    Ok((found, has_more))
+}
+
 fn leaf_of(view: &dyn View, name: &Subject, leaf: &str) -> Result<Option<SubjectView>, Fault> {
     let Some(subject) = Subject::parse(&format!("{name}/{leaf}")) else {
         return Ok(None);

@@ -14,7 +14,7 @@ use crate::{
     limits,
     methods::{
         Arguments, Found, Method, Shown as _,
-        ledger::record::{RecordLine, SignerLine, read_entry, record_line},
+        ledger::record::{RecordLine, SignerLine, is_position, read_entry, record_line},
         methods, noun,
     },
     reason::Reason,
@@ -138,6 +138,9 @@ impl Graph<'_> {
     fn take(&mut self, index: u64) -> Result<(), Fault> {
         let unsound = || Fault::new(Reason::INTERNAL, "an entry within the log cannot be found");
         let entry = self.view.entry(index)?.ok_or_else(unsound)?;
+        if is_position(&entry) {
+            return Ok(());
+        }
         let Some((file, outcome)) = read_entry(&entry) else { return Ok(()) };
         let line = record_line(index, &file, outcome);
         let body = &file.record().body;

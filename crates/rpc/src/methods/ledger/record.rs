@@ -1,6 +1,7 @@
 //! Records: their methods, and how each is told.
 
-use plenary_core::{Digest, Finding, FindingLine, Outcome, RecordEntry, RecordFile, Signer, Subject};
+use plenary_core::{Digest, Finding, FindingLine, Outcome, RecordEntry, RecordFile, Signer, Subject, record::line_of};
+use plenary_procedure::record::RecordType;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -220,6 +221,15 @@ pub(crate) fn line_at(view: &dyn View, index: u64) -> Result<Option<RecordLine>,
 pub(crate) fn read_entry(entry: &[u8]) -> Option<(RecordFile, Outcome)> {
     let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
     Some((RecordFile::parse(file).ok()?, Outcome::from_line(outcome).ok()?))
+}
+
+/// Whether an entry is that of a position, of which a call may have thousands.
+///
+/// It is not parsed: its line is canonical, so that the last member of this name is the record's own.
+pub fn is_position(entry: &[u8]) -> bool {
+    let line = str::from_utf8(line_of(entry)).unwrap_or_default();
+    let word = line.rsplit_once("\"type\":\"").and_then(|(_, rest)| rest.split('"').next());
+    word == Some(RecordType::POSITION.as_str())
 }
 
 /// A record as lists show it.
