@@ -1,8 +1,9 @@
 //! The group: its terms of reference, officers, lifetime and records.
 
 use askama::Template;
+use plenary_procedure::state::Participant;
 use plenary_rpc::{
-    answer::{Group, Page, Participant, Plans, RecordLine, Role},
+    answer::{Group, Page, Plans, RecordLine, Role},
     json::{Hash, Time},
 };
 
@@ -55,7 +56,7 @@ struct TermsOfReference {
 /// The group's page.
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
     let group = request.group.clone().ok_or(PageError::NoSuchPage)?;
-    let names = request.names()?;
+    let names = request.names();
     let subject = format!("{}/group", group.id);
     let timeline: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
     let (judged, counted) = rules::judged(request)?;
@@ -79,12 +80,11 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
 /// The chair and the other officers, those in office first.
 ///
 /// Delegates are left out: there are as many as organisations, and each has a page that names the role.
-fn officers(request: &PageRequest<'_>, names: &Names) -> Result<Vec<Officer>, PageError> {
+fn officers(request: &PageRequest<'_>, names: &Names<'_>) -> Result<Vec<Officer>, PageError> {
     let now = request.node.head.time;
-    let participants = request.all::<Participant>()?.items;
     let of = |pid: &str| {
-        let organization = participants.iter().find(|participant| participant.id == pid)?.organization.as_ref()?;
-        Some(names.of(organization).to_owned())
+        let organization = request.state::<Participant>(&format!("participant/{pid}"))?.organization?;
+        Some(names.of(organization.0.as_str()))
     };
     let mut officers: Vec<Officer> = Vec::new();
     for role in request.walk::<Role>("group_listRoles", request.of_group())?.items {

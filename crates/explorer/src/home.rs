@@ -1,12 +1,12 @@
 //! The home page: the status of the group, what is pending, and the latest records.
 
 use askama::Template;
-use plenary_rpc::answer::{Group, Page, Participant, Record, RecordLine};
+use plenary_rpc::answer::{Group, Page, Record, RecordLine};
 
 use crate::{
     home::{calendar::UpcomingDate, pending::Pending, work::Work},
     limits,
-    page::{Layout, PageError, PageRequest, RecordRow, filters, format, request::params},
+    page::{Crowd, Layout, PageError, PageRequest, RecordRow, filters, format, request::params},
 };
 
 pub(crate) mod calendar;
@@ -53,15 +53,15 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         return Ok(Groups { layout: request.layout("Groups"), groups, latest }.render()?);
     };
     let work = Work::read(request, &group)?;
-    let participants = request.all::<Participant>()?;
+    let participants = Crowd::participants(request)?;
     let is_agreed = |standing: &str| ["approved", "transmitted", "disposed"].contains(&standing);
     let agreed = work.deliverables.iter().filter(|deliverable| is_agreed(&deliverable.standing)).count();
     let figures = [
         (work.meetings.len(), "meetings", "meetings"),
-        (work.contributions.len(), "contributions", "contributions"),
+        (work.contributed, "contributions", "contributions"),
         (work.deliverables.len(), "deliverables", "deliverables"),
         (agreed, "agreed by the group", "deliverables"),
-        (participants.items.len(), "participants", "participants"),
+        (participants.count, "participants", "participants"),
     ];
     let mut dates = calendar::upcoming(&work, &request.paths, &request.today());
     dates.truncate(limits::DATES);
@@ -72,7 +72,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         pending: pending::all(&work, &request.paths, request.node.head.time),
         dates,
         latest,
-        is_truncated: work.is_truncated || participants.is_truncated,
+        is_truncated: work.is_truncated,
         group,
     };
     Ok(home.render()?)

@@ -14,14 +14,17 @@ pub(crate) const PAGE_CALLS: usize = 10;
 /// The most items of a kind that one page reads, so that its cost is bounded. A page that stops here says so.
 pub(crate) const ITEMS_MAX: usize = 2_000;
 
+/// How many of a kind a page looks through where it cannot see all anyway, or where each costs an answer of its own.
+pub(crate) const PART: usize = 500;
+
 /// Records in the list of the latest on the first page: what fits beside the rest.
 pub(crate) const LATEST: usize = 10;
 
 /// Among how many of all groups they are looked for.
 pub(crate) const LATEST_READ: usize = 60;
 
-/// The records that one request looks through for somebody's, about a tenth of a second of reading.
-pub(crate) const SCANNED_MAX: u64 = 10_000;
+/// The records that one request looks through for somebody's, some hundredths of a second of reading.
+pub(crate) const SCANNED_MAX: u64 = 4_000;
 
 /// What a search, a feed or such a look shows at once.
 pub(crate) const FOUND_MAX: usize = 50;
@@ -30,16 +33,25 @@ pub(crate) const FOUND_MAX: usize = 50;
 pub(crate) const DATES: usize = 8;
 
 /// How many records one request counts, some hundredths of a second of reading.
-pub(crate) const TALLIED_MAX: u64 = 4_000;
+pub(crate) const TALLIED_MAX: u64 = 2_000;
 
 /// The contributions that the page of a meeting, a person or an organisation shows; a link leads to all.
-pub(crate) const CONTRIBUTIONS_SHOWN: usize = 200;
+pub(crate) const CONTRIBUTIONS_SHOWN: usize = 100;
+
+/// The people that one list shows, so that its page stays below 150 kB where each has an organisation of their own.
+pub(crate) const PEOPLE_SHOWN: usize = 160;
+
+/// The rows of a list that is printed, each with up to three fields out of the vault; a saved one has all.
+pub(crate) const PRINTED_MAX: usize = 400;
+
+/// The subjects that a record's row names; the record's page has all.
+pub(crate) const SUBJECTS_SHOWN: usize = 6;
 
 /// The records that are kept as evidence of a rule that was waived or broken.
 pub(crate) const EVIDENCE: usize = 100;
 
 /// The most records of a block that its page shows.
-pub(crate) const ENTRIES_MAX: usize = 200;
+pub(crate) const ENTRIES_MAX: usize = 100;
 
 /// How many characters of an answer the trial of a method shows; a program gets all of it.
 pub(crate) const ANSWER_MAX: usize = 20_000;

@@ -11,7 +11,7 @@ use crate::page::{Layout, Names, PageError, PageRequest, filters};
 
 #[derive(Template)]
 #[template(path = "network.html")]
-struct Network {
+struct Network<'a> {
     layout: Layout,
     node: NodeStatus,
     summary: String,
@@ -21,7 +21,7 @@ struct Network {
     contradictions: Vec<Contradiction>,
     next: Option<String>,
     health: Health,
-    names: Names,
+    names: Names<'a>,
 }
 
 /// The network's page.
@@ -38,7 +38,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         contradictions: items,
         next: next_cursor,
         health: request.ask("node_getHealth", &Params::new())?,
-        names: request.names()?,
+        names: request.names(),
     };
     Ok(page.render()?)
 }

@@ -12,10 +12,10 @@ pub(crate) mod organization;
 
 #[derive(Template)]
 #[template(path = "organizations.html")]
-struct Organizations {
+struct Organizations<'a> {
     layout: Layout,
     organizations: Vec<Organization>,
-    names: Names,
+    names: Names<'a>,
     next: Option<String>,
 }
 
@@ -23,5 +23,5 @@ struct Organizations {
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
     let Page { items, next_cursor, .. } = request.part("organization_list", Params::new())?;
     let layout = request.layout("Organisations");
-    Ok(Organizations { layout, organizations: items, names: request.names()?, next: next_cursor }.render()?)
+    Ok(Organizations { layout, organizations: items, names: request.names(), next: next_cursor }.render()?)
 }

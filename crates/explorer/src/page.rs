@@ -1,6 +1,7 @@
 //! What the pages share: their address, their layout, and how they read the ledger and write values.
 
 pub(crate) mod address;
+pub(crate) mod crowd;
 pub(crate) mod error;
 pub(crate) mod error_page;
 pub(crate) mod file;
@@ -19,6 +20,7 @@ pub(crate) mod wording;
 
 pub(crate) use self::{
     address::{Address, Form, Paths, Query},
+    crowd::Crowd,
     error::PageError,
     file::File,
     finding::Finding,

@@ -61,7 +61,7 @@ pub struct Site {
     view: Arc<dyn View>,
     tally: Arc<Mutex<Tally>>,
     history: Arc<History>,
-    texts: Option<Arc<Texts>>,
+    texts: Arc<Texts>,
 }
 
 /// The pages, to be merged with the routes of the interface: they answer to every address that no route has.
@@ -218,12 +218,14 @@ impl Site {
         let context = Context::new(Arc::clone(&view));
         let public_url = public_url.map(|url| url.trim_end_matches('/').into());
         let (permits, tally, history) = (Permits::default(), Arc::default(), Arc::default());
-        Self { workplace: None, texts: None, public_url, context, permits, view, tally, history }
+        let texts = Arc::new(Texts::new(Arc::clone(&view), None));
+        Self { workplace: None, texts, public_url, context, permits, view, tally, history }
     }
 
     /// The same, in which people sign in and work.
     pub fn with(self, workplace: Workplace) -> Self {
-        Self { texts: Some(Arc::new(Texts::new(&workplace))), workplace: Some(Arc::new(workplace)), ..self }
+        let texts = Arc::new(Texts::new(Arc::clone(&workplace.view), Some(Arc::clone(&workplace.documents))));
+        Self { texts, workplace: Some(Arc::new(workplace)), ..self }
     }
 
     /// All pages.
@@ -261,7 +263,7 @@ impl Site {
         let present = view.head()?.height;
         let asked = address.parameters.as_of.map(|height| Height::new(height).ok_or(PageError::Future)).transpose()?;
         match asked.filter(|height| *height != present) {
-            None => show(&PageRequest::begin(Reader::new(view), address, &self.tally)?, self.texts.as_ref()),
+            None => show(&PageRequest::begin(Reader::new(view), address, &self.tally)?, Some(&self.texts)),
             Some(height) => {
                 let past = self.history.at(&self.view, height)?;
                 // The count of the latest state does not apply to an earlier one.

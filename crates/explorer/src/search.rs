@@ -1,26 +1,36 @@
 //! One field for all that a group has: numbers, titles and sources, then the texts and the names that the visitor may read.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use askama::Template;
+use plenary_core::Subject;
 use plenary_input::words;
-use plenary_procedure::state::{DeliverableStanding, ProposalStanding, Standing, SubjectState};
+use plenary_rpc::view::SubjectView;
 
-use self::texts::{Found, Texts};
+use self::{
+    texts::{Found, Texts},
+    title::{described, spaced},
+};
 use crate::{
-    limits::FOUND_MAX,
-    page::{Layout, Link, Names, PageError, PageRequest, filters, link},
+    limits::{FOUND_MAX, PART},
+    page::{Layout, Link, PageError, PageRequest, filters, link},
 };
 
 pub(crate) mod texts;
+mod title;
 
-/// The kinds of subjects that are searched.
-const KINDS: [&str; 9] =
-    ["deliverable", "contribution", "document", "meeting", "decision", "action", "liaison", "proposal", "participant"];
+/// The kinds of subjects that have titles.
+const KINDS: [&str; 8] =
+    ["deliverable", "contribution", "document", "meeting", "decision", "action", "liaison", "proposal"];
 
-/// The most subjects of a kind that are looked at, and the most words that are looked for.
-const SUBJECTS_MAX: usize = 20_000;
+/// The most words that are looked for.
 const WORDS_MAX: usize = 16;
+
+/// The most subjects that are read because their words were found in memory.
+const CANDIDATES_MAX: usize = 200;
 
 #[derive(Template)]
 #[template(path = "search.html")]
@@ -31,7 +41,11 @@ struct Search {
     count: usize,
     /// The files that were not read yet.
     unread: usize,
+    /// Whether the node is reading new records and files.
+    is_reading: bool,
     is_truncated: bool,
+    /// The last participant whose name was looked at, if there are more.
+    next: Option<String>,
 }
 
 struct Hit {
@@ -51,28 +65,33 @@ enum Place {
     EarlierText,
 }
 
-/// Whether a word that is looked for is among those of a text, which has a space around each.
-fn has(text: &str, word: &str) -> bool {
+/// A word that is looked for, as it stands in a text that has a space around each of its own.
+fn needle(word: &String) -> String {
     match word.chars().next() {
-        Some('0'..='9') => text.contains(&format!(" {word} ")),
-        Some('a'..='z') => text.contains(&format!(" {word}")),
+        Some('0'..='9') => format!(" {word} "),
+        Some('a'..='z') => format!(" {word}"),
         // Not every script has spaces.
-        _ => text.contains(word),
+        _ => word.clone(),
     }
 }
 
-fn spaced(words: &[String]) -> String {
-    format!(" {} ", words.join(" "))
-}
-
-/// Whether the words are a number: whole or its end, with the group before it or a revision after it.
-fn is_number(asked: &[String], number: &str) -> bool {
-    let asked = match asked {
+/// The words of a number without a revision after it.
+fn unrevised(asked: &[String]) -> &[String] {
+    match asked {
         [number @ .., word, _] if !number.is_empty() && ["r", "rev", "v", "add", "corr"].contains(&word.as_str()) => {
             number
         }
         whole => whole,
-    };
+    }
+}
+
+/// Whether the words are a number: whole or its end, with the group before it or a revision after it.
+fn is_number(asked: &[String], number: &str) -> bool {
+    let asked = unrevised(asked);
+    // Most of many numbers fail here, where it costs nothing.
+    if asked.last().is_some_and(|last| last.starts_with(char::is_numeric) && !number.ends_with(last)) {
+        return false;
+    }
     let own = words::of(number);
     let run_on = |words: &[String]| {
         words
@@ -83,77 +102,120 @@ fn is_number(asked: &[String], number: &str) -> bool {
     own.ends_with(asked) || run_on(asked).ends_with(&run_on(&own))
 }
 
-/// A subject's title and sources, and what has become of it.
-#[expect(clippy::wildcard_enum_match_arm, reason = "most kinds of subjects have no title")]
-fn described(state: SubjectState, names: &Names) -> Option<(String, String, Option<&'static str>)> {
-    let (title, mark) = match state {
-        SubjectState::Voided(it) => {
-            return described(*it.was, names).map(|(title, sources, _)| (title, sources, Some("void")));
+/// The kind and the id of a subject of a group.
+fn parts(subject: &Subject) -> (&str, &str) {
+    let mut parts = subject.as_str().rsplit('/');
+    let id = parts.next().unwrap_or_default();
+    (parts.next().unwrap_or_default(), id)
+}
+
+/// What is looked for, and where.
+struct Question<'a> {
+    request: &'a PageRequest<'a>,
+    group: &'a str,
+    asked: Vec<String>,
+    needles: Vec<String>,
+}
+
+impl Question<'_> {
+    fn has_all(&self, text: &str) -> bool {
+        self.needles.iter().all(|needle| text.contains(needle))
+    }
+
+    fn is_number(&self, subject: &Subject) -> bool {
+        match parts(subject) {
+            ("participant", _) => false,
+            ("meeting", id) => is_number(&self.asked, &format!("meeting {id}")),
+            (_, id) => is_number(&self.asked, id),
         }
-        SubjectState::Contribution(it) => {
-            let sources: Vec<&str> = it.sources.iter().map(|id| names.of(id.0.as_str())).collect();
-            let withdrawn = (it.standing == Standing::Withdrawn).then_some("withdrawn");
-            return Some((
-                it.title.to_string(),
-                sources.join(", "),
-                it.merged_into.map(|_| "superseded").or(withdrawn),
-            ));
+    }
+
+    /// The first subjects of each kind, and of the others those whose words the node has found in its memory.
+    fn titled(&self, texts: Option<&Texts>, found: &Found, page: &mut Search) -> Result<Vec<SubjectView>, PageError> {
+        let (reader, mut read, mut rests) = (self.request.reader, Vec::new(), Vec::new());
+        for kind in KINDS {
+            let prefix = format!("{}/{kind}/", self.group);
+            let (first, has_more) = reader.children(&prefix, None, PART)?;
+            rests.extend(first.last().filter(|_| has_more).map(|last| (prefix, last.subject.clone())));
+            read.extend(first);
         }
-        SubjectState::Paper(it) => (it.title, it.withdrawn.map(|_| "withdrawn")),
-        SubjectState::Meeting(it) => (it.title, it.cancelled.map(|_| "cancelled")),
-        SubjectState::Deliverable(it) => {
-            (it.title, (it.standing == DeliverableStanding::Discontinued).then_some("discontinued"))
+        let Some(texts) = texts.filter(|_| !rests.is_empty()) else {
+            page.is_truncated = !rests.is_empty();
+            return Ok(read);
+        };
+        let is_unread = |it: &Subject| rests.iter().any(|(prefix, last)| last < it && it.as_str().starts_with(prefix));
+        let most = CANDIDATES_MAX + 1;
+        let numbers = texts.titled(most, |it, _| self.is_number(it) && is_unread(it));
+        let titles = texts.titled(most, |it, words| self.has_all(words) && is_unread(it));
+        let mut seen = BTreeSet::new();
+        let within = found.subjects.keys().filter(|it| is_unread(it));
+        let mut candidates = numbers.iter().chain(&titles).chain(within).filter(|it| seen.insert(*it));
+        for subject in candidates.by_ref().take(CANDIDATES_MAX) {
+            read.extend(reader.view().subject(subject)?);
         }
-        SubjectState::Proposal(it) => (it.title, (it.standing == ProposalStanding::Withdrawn).then_some("withdrawn")),
-        SubjectState::Decision(it) => (it.title, None),
-        SubjectState::Action(it) => (it.title, None),
-        SubjectState::Liaison(it) => (it.title, None),
-        _ => return None,
-    };
-    Some((title.to_string(), String::new(), mark))
+        page.is_truncated = candidates.next().is_some() || found.is_full;
+        Ok(read)
+    }
+
+    /// A part of the participants. Their names are kept in no memory, so that an erasure leaves none behind.
+    fn people(&self, page: &mut Search) -> Result<Vec<SubjectView>, PageError> {
+        if self.request.address.visitor.is_none() {
+            return Ok(Vec::new());
+        }
+        let prefix = format!("{}/participant/", self.group);
+        let after =
+            self.request.address.parameters.cursor.as_ref().and_then(|pid| Subject::parse(&format!("{prefix}{pid}")));
+        let (people, has_more) = self.request.reader.children(&prefix, after, PART)?;
+        page.next = people.last().filter(|_| has_more).map(|last| parts(&last.subject).1.to_owned());
+        Ok(people)
+    }
+
+    fn hit(&self, it: SubjectView, within: &BTreeMap<Subject, bool>) -> Option<Hit> {
+        let request = self.request;
+        let (title, sources, mark) = match parts(&it.subject) {
+            ("participant", pid) => (request.address.visitor.as_ref()?.name(self.group, pid)?, String::new(), None),
+            _ => described(it.state, &request.names())?,
+        };
+        let place = match within.get(&it.subject) {
+            _ if self.is_number(&it.subject) => Place::Number,
+            _ if self.has_all(&spaced(&title, &sources)) => Place::Title,
+            Some(true) => Place::Text,
+            Some(false) => Place::EarlierText,
+            None => return None,
+        };
+        let what = link::to_subject(it.subject.as_str(), &request.paths, Some(self.group));
+        let mark = mark.or_else(|| (place == Place::EarlierText).then_some("superseded"));
+        Some(Hit { what, title, sources, place, mark })
+    }
 }
 
 pub(crate) fn page(request: &PageRequest<'_>, texts: Option<&Arc<Texts>>) -> Result<String, PageError> {
     let (group, find) = (request.group_name()?, request.address.parameters.find.clone().unwrap_or_default());
     let asked: Vec<String> = words::of(&find).into_iter().take(WORDS_MAX).collect();
-    let mut page =
-        Search { layout: request.layout("Search"), find, hits: Vec::new(), count: 0, unread: 0, is_truncated: false };
+    let mut page = Search {
+        layout: request.layout("Search"),
+        find,
+        hits: Vec::new(),
+        count: 0,
+        unread: 0,
+        is_reading: false,
+        is_truncated: false,
+        next: None,
+    };
     if asked.is_empty() {
         return Ok(page.render()?);
     }
-    let has_all = |text: &str| asked.iter().all(|word| has(text, word));
-    let mut within = BTreeMap::new();
-    if let Some(texts) = texts {
-        Found { subjects: within, unread: page.unread } = texts.find(request, &has_all);
+    let question = Question { request, group: group.as_str(), needles: asked.iter().map(needle).collect(), asked };
+    // A search goes on among people alone.
+    let (mut found, mut read) = (Found::default(), Vec::new());
+    if request.address.parameters.cursor.is_none() {
+        found = texts.map(|texts| texts.find(request, &|text| question.has_all(text))).unwrap_or_default();
+        read = question.titled(texts.map(Arc::as_ref), &found, &mut page)?;
     }
-    let names = request.names()?;
-    for kind in KINDS {
-        let all = request.reader.view().subjects(&format!("{group}/{kind}/"), None, SUBJECTS_MAX)?;
-        page.is_truncated |= all.len() == SUBJECTS_MAX;
-        for it in all {
-            let id = it.subject.as_str().rsplit('/').next().unwrap_or_default();
-            let name = || Some((request.address.visitor.as_ref()?.name(group.as_str(), id)?, String::new(), None));
-            let Some((title, sources, mark)) =
-                (if kind == "participant" { name() } else { described(it.state, &names) })
-            else {
-                continue;
-            };
-            let number =
-                if ["meeting", "participant"].contains(&kind) { format!("{kind} {id}") } else { id.to_owned() };
-            let place = match within.get(&it.subject) {
-                _ if kind != "participant" && is_number(&asked, &number) => Place::Number,
-                _ if has_all(&spaced(&words::of(&format!("{title} {sources}")))) => Place::Title,
-                Some(true) => Place::Text,
-                Some(false) => Place::EarlierText,
-                None => continue,
-            };
-            let what = link::to_subject(it.subject.as_str(), &request.paths, Some(group.as_str()));
-            let mark = mark.or_else(|| (place == Place::EarlierText).then_some("superseded"));
-            page.hits.push(Hit { what, title, sources, place, mark });
-        }
-    }
+    read.extend(question.people(&mut page)?);
+    page.hits = read.into_iter().filter_map(|it| question.hit(it, &found.subjects)).collect();
     page.hits.sort_by_key(|hit| (hit.place, hit.mark.is_some()));
-    page.count = page.hits.len();
+    (page.count, page.unread, page.is_reading) = (page.hits.len(), found.unread, found.is_reading);
     page.hits.truncate(FOUND_MAX);
     Ok(page.render()?)
 }

@@ -26,7 +26,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let findings = first.items.into_iter().next().map(|line| line.findings).unwrap_or_default();
     let page = ContributionPage {
         layout: request.layout(id).offering(offer::of_contribution(request, &contribution)),
-        sources: request.names()?.links(&contribution.sources, &request.paths),
+        sources: request.names().links(&contribution.sources, &request.paths),
         findings: findings.into_iter().map(Finding::from).collect(),
         versions,
         timeline: request.rows(timeline.items),

@@ -12,7 +12,7 @@ use crate::{
         lifecycle::{self, Lifecycle, Step, text},
         objection::{self, Objection},
         position::Positions,
-        speaker::{Speaker, Speakers},
+        speaker::Speaker,
     },
     page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format, offer},
 };
@@ -52,17 +52,16 @@ struct State {
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let lifecycle = Lifecycle::read(request, id)?;
     let timeline: Page<RecordLine> = request.part("deliverable_getTimeline", request.of_id(id))?;
-    let speakers = Speakers::read(request)?;
-    let objections = objection::all(&lifecycle, &speakers);
+    let objections = objection::all(&lifecycle, request);
     let call = lifecycle.deliverable.call.as_ref();
-    let positions = call.map(|call| Positions::read(request, &lifecycle, call, &speakers)).transpose()?;
+    let positions = call.map(|call| Positions::read(request, &lifecycle, call)).transpose()?;
     let page = DeliverablePage {
         layout: request.layout(id).offering(offer::of_deliverable(request, &lifecycle.deliverable)),
         state: state(&lifecycle, &request.today()),
         summary: summary(&lifecycle),
-        editors: editors(request, id, &speakers)?,
+        editors: editors(request, id)?,
         steps: lifecycle.steps(),
-        is_truncated: lifecycle.is_truncated || positions.as_ref().is_some_and(|positions| positions.is_truncated),
+        is_truncated: lifecycle.is_truncated,
         positions,
         objections,
         versions: lifecycle.versions(request)?,
@@ -74,12 +73,12 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
 }
 
 /// The present editors of its text.
-fn editors(request: &PageRequest<'_>, id: &str, speakers: &Speakers<'_>) -> Result<Vec<Speaker>, PageError> {
+fn editors(request: &PageRequest<'_>, id: &str) -> Result<Vec<Speaker>, PageError> {
     let name = format!("editor/{id}");
     let roles = request.walk::<Role>("group_listRoles", request.of_group())?.items;
     let holders = roles.iter().filter(|role| role.role == name).flat_map(|role| &role.holders);
     let holders = holders.filter(|holder| holder.is_in_office(request.node.head.time));
-    Ok(holders.map(|holder| speakers.of(&holder.participant)).collect())
+    Ok(holders.map(|holder| Speaker::of(&holder.participant, request)).collect())
 }
 
 fn state(lifecycle: &Lifecycle, today: &str) -> State {

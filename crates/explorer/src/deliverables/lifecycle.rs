@@ -1,13 +1,20 @@
 //! The lifecycle of a deliverable: its records, and its status after each of them.
 
-use plenary_core::Date;
+use plenary_core::{Date, Subject};
 use plenary_rpc::{
-    answer::{Deliverable, Record, RecordLine},
+    answer::{Deliverable, Record},
     json::{Hash, Time},
+    reader::is_position,
 };
 use serde_json::Value;
 
-use crate::page::{PageError, PageRequest, Version};
+use crate::{
+    limits,
+    page::{PageError, PageRequest, Version},
+};
+
+/// The records that are read at each end of a deliverable's story.
+const END: usize = limits::ITEMS_MAX / 2;
 
 /// The steps, and the statuses that belong to each.
 pub(crate) const STEPS: [(&str, &[&str]); 5] = [
@@ -65,13 +72,23 @@ impl Lifecycle {
     /// Reads a deliverable and its records.
     pub(crate) fn read(request: &PageRequest<'_>, id: &str) -> Result<Self, PageError> {
         let deliverable: Deliverable = request.noun_or_records("deliverable", id)?;
-        let lines = request.walk::<RecordLine>("deliverable_getTimeline", request.of_id(id))?;
+        let view = request.reader.view();
+        let subject =
+            Subject::parse(&request.id(&format!("deliverable/{}", deliverable.id))).ok_or(PageError::NoSuchPage)?;
+        // Of a long story its beginning and its end, between which the positions of a large call stand.
+        let (count, mut indexes) =
+            (view.subject(&subject)?.map_or(0, |it| it.slot.chain.count), view.chain(&subject, 0, END)?);
+        let begun = u64::try_from(END).unwrap_or(u64::MAX);
+        let goes_on = count.saturating_sub(begun).max(begun);
+        indexes.extend(view.chain(&subject, goes_on, END)?);
         let mut records = Vec::new();
-        for line in lines.items.iter().filter(|line| line.record_type != "position") {
-            records.extend(request.record(line.id)?);
+        for index in indexes {
+            if view.entry(index)?.is_some_and(|entry| !is_position(&entry)) {
+                records.extend(request.record_at(index)?);
+            }
         }
         let transitions = transitions(&records, &deliverable.id);
-        Ok(Self { deliverable, records, is_truncated: lines.is_truncated, transitions })
+        Ok(Self { deliverable, records, is_truncated: begun < goes_on, transitions })
     }
 
     /// The time since which it has its status; none if its records do not tell.

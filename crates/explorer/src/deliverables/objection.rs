@@ -5,9 +5,9 @@ use plenary_rpc::answer::{ObjectionLine, Record};
 use crate::{
     deliverables::{
         lifecycle::{Event, Lifecycle, text},
-        speaker::{Speaker, Speakers},
+        speaker::Speaker,
     },
-    page::format,
+    page::{PageRequest, format},
 };
 
 /// An objection.
@@ -71,11 +71,11 @@ pub(crate) fn answered(answers: u64) -> String {
 }
 
 /// Every objection ever raised against a deliverable, the oldest first.
-pub(crate) fn all(lifecycle: &Lifecycle, speakers: &Speakers<'_>) -> Vec<Objection> {
-    lifecycle.deliverable.objections.iter().map(|line| read(line, lifecycle, speakers)).collect()
+pub(crate) fn all(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Vec<Objection> {
+    lifecycle.deliverable.objections.iter().map(|line| read(line, lifecycle, request)).collect()
 }
 
-fn read(line: &ObjectionLine, lifecycle: &Lifecycle, speakers: &Speakers<'_>) -> Objection {
+fn read(line: &ObjectionLine, lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Objection {
     let is_it = |record: &&Record| text(record, "objection") == line.id;
     let raised = lifecycle.of_type("objection.raise").find(|record| record.line.number.as_ref() == Some(&line.id));
     let withdrawn = lifecycle.of_type("objection.withdraw").rfind(is_it);
@@ -86,7 +86,7 @@ fn read(line: &ObjectionLine, lifecycle: &Lifecycle, speakers: &Speakers<'_>) ->
     let ended = if line.standing == "withdrawn" { withdrawn } else { disposed };
     Objection {
         id: line.id.clone(),
-        by: speakers.of(&line.by),
+        by: Speaker::of(&line.by, request),
         summary: clause.map_or_else(|| issue.clone(), |clause| format!("{issue}, against {}", part(clause))),
         raised: raised.map(Event::of),
         answered: answered(line.responses.0),

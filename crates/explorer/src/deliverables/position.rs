@@ -4,15 +4,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_rpc::answer::{CallLine, KeyLine, PositionLine, Registrant};
+use plenary_procedure::state::{Participant, PositionState};
+use plenary_rpc::{
+    answer::{CallLine, PositionLine, Registrant},
+    json::{Hash, Number},
+};
 
 use crate::{
-    deliverables::{
-        lifecycle::Lifecycle,
-        objection,
-        speaker::{Speaker, Speakers},
-    },
-    page::{File, PageError, PageRequest, format},
+    deliverables::{lifecycle::Lifecycle, objection, speaker::Speaker},
+    limits,
+    page::{Crowd, File, PageError, PageRequest, format},
 };
 
 /// The position of a participant or an organisation on a text.
@@ -34,10 +35,17 @@ pub(crate) struct Position {
 pub(crate) struct Positions {
     /// The positions, those against the text first.
     pub(crate) items: Vec<Position>,
-    /// Those that were asked and did not answer; none if the ledger does not tell who was asked.
-    pub(crate) silent: Option<Vec<Speaker>>,
+    /// Those that were asked and did not answer; none if the ledger does not tell who was asked, or they are too many.
+    pub(crate) silent: Option<Silent>,
     /// Whether there are more than one page reads.
     pub(crate) is_truncated: bool,
+}
+
+/// Those that did not answer.
+pub(crate) struct Silent {
+    pub(crate) count: usize,
+    /// The first of them.
+    pub(crate) shown: Vec<Speaker>,
 }
 
 /// Positions as they are written and ordered, with what each means for the text.
@@ -50,22 +58,18 @@ const VALUES: [(&str, &str, &str); 4] = [
 
 impl Positions {
     /// Reads the positions in the latest call.
-    pub(crate) fn read(
-        request: &PageRequest<'_>,
-        lifecycle: &Lifecycle,
-        call: &CallLine,
-        speakers: &Speakers<'_>,
-    ) -> Result<Self, PageError> {
-        let stated =
-            request.walk::<PositionLine>("deliverable_listPositions", request.of_id(&lifecycle.deliverable.id))?;
+    pub(crate) fn read(request: &PageRequest<'_>, lifecycle: &Lifecycle, call: &CallLine) -> Result<Self, PageError> {
+        let of_it = request.of_id(&lifecycle.deliverable.id);
+        let mut stated = request.first::<PositionLine>("deliverable_listPositions", of_it, limits::PEOPLE_SHOWN)?;
+        stated.items.extend(reservations(request, call, &stated.items));
         let mut positions: BTreeMap<String, Position> = BTreeMap::new();
         for line in stated.items {
             let text = line.text.map(|text| File::find(&text.0, request)).transpose()?.flatten();
-            positions.insert(line.by.clone(), Position { text, ..Position::of(&line, speakers) });
+            positions.insert(line.by.clone(), Position { text, ..Position::of(&line, request) });
         }
         for line in lifecycle.deliverable.objections.iter().filter(|objection| objection.call == call.id) {
             let position = positions.entry(line.by.clone()).or_insert_with(|| Position {
-                speaker: speakers.of(&line.by),
+                speaker: Speaker::of(&line.by, request),
                 value: "Objection withdrawn".to_owned(),
                 tone: "quiet",
                 remarks: Vec::new(),
@@ -77,7 +81,11 @@ impl Positions {
             }
             position.remarks.push(format!("{}: {}", line.id, objection::ending(line).0));
         }
-        let silent = silent(request, lifecycle, call, speakers, &positions.keys().collect())?;
+        let silent = if stated.is_truncated {
+            None
+        } else {
+            silent(request, lifecycle, call, &positions.keys().map(String::as_str).collect())?
+        };
         let mut items: Vec<Position> = positions.into_values().collect();
         items.sort_by(|one, other| (one.rank, &one.speaker.who).cmp(&(other.rank, &other.speaker.who)));
         Ok(Self { items, silent, is_truncated: stated.is_truncated })
@@ -85,7 +93,7 @@ impl Positions {
 }
 
 impl Position {
-    fn of(line: &PositionLine, speakers: &Speakers<'_>) -> Self {
+    fn of(line: &PositionLine, request: &PageRequest<'_>) -> Self {
         let known = VALUES.iter().enumerate().find(|(_, (value, ..))| *value == line.value);
         let (rank, value, tone) = match known {
             Some((index, (_, value, tone))) => (index.saturating_add(1), (*value).to_owned(), *tone),
@@ -95,8 +103,24 @@ impl Position {
             0 | 1 => Vec::new(),
             times => vec![format!("stated {times} times; the last one stands")],
         };
-        Self { speaker: speakers.of(&line.by), value, tone, remarks, text: None, rank }
+        Self { speaker: Speaker::of(&line.by, request), value, tone, remarks, text: None, rank }
     }
+}
+
+/// The reservations that stand beyond the first positions: what speaks against a text is not left out for what is for it.
+fn reservations(request: &PageRequest<'_>, call: &CallLine, first: &[PositionLine]) -> Vec<PositionLine> {
+    let line = |by: &String| {
+        let it = request.state::<PositionState>(&format!("call/{}/position/{by}", call.id))?;
+        Some(PositionLine {
+            by: by.clone(),
+            value: "reservation".to_owned(),
+            text: it.text.map(|text| Hash(text.0)),
+            statements: Number(it.statements.into()),
+            organization: it.organization.map(|id| id.to_string()),
+        })
+    };
+    let others = call.reservations.iter().filter(|by| first.iter().all(|it| it.by != **by));
+    others.take(limits::FOUND_MAX).filter_map(line).collect()
 }
 
 /// Those that did not answer, among the participants who were registered for the call's meeting, or enrolled when an
@@ -105,28 +129,29 @@ fn silent(
     request: &PageRequest<'_>,
     lifecycle: &Lifecycle,
     call: &CallLine,
-    speakers: &Speakers<'_>,
-    spoke: &BTreeSet<&String>,
-) -> Result<Option<Vec<Speaker>>, PageError> {
-    let asked: Vec<String> = match &call.meeting {
-        Some(meeting) => {
-            let registered = request.walk::<Registrant>("meeting_listParticipants", request.of_id(meeting))?;
-            registered.items.into_iter().map(|registrant| registrant.participant).collect()
-        }
-        None => {
-            let Some(opened) = lifecycle.of_type("call.open").next_back().map(|record| record.line.time) else {
-                return Ok(None);
-            };
-            let is_asked = |keys: &[KeyLine]| keys.first().is_some_and(|key| key.since <= opened);
-            let all = speakers.participants.values();
-            all.filter(|it| it.merged_into.is_none() && is_asked(&it.keys)).map(|it| it.id.clone()).collect()
-        }
-    };
+    spoke: &BTreeSet<&str>,
+) -> Result<Option<Silent>, PageError> {
+    let everybody = Crowd::participants(request)?;
+    if everybody.is_truncated {
+        return Ok(None);
+    }
+    let mut asked = everybody.items;
+    if let Some(meeting) = &call.meeting {
+        let registered = request.walk::<Registrant>("meeting_listParticipants", request.of_id(meeting))?.items;
+        let registered: BTreeSet<String> = registered.into_iter().map(|it| it.participant).collect();
+        asked.retain(|(pid, _)| registered.contains(pid));
+    } else {
+        let opened = lifecycle.of_type("call.open").next_back().map(|record| record.line.time.0);
+        let was_there = |it: &Participant| it.keys.periods().first().is_some_and(|key| Some(key.from.0) <= opened);
+        asked.retain(|(_, it)| it.merged_into.is_none() && was_there(it));
+    }
+    if asked.is_empty() {
+        return Ok(None);
+    }
     // An organisation answers for all of its participants.
-    let is_silent = |pid: &&String| {
-        let organization = speakers.participants.get(*pid).and_then(|it| it.organization.as_ref());
-        !spoke.contains(pid) && organization.is_none_or(|organization| !spoke.contains(organization))
-    };
-    let is_known = !asked.is_empty() && !speakers.is_truncated;
-    Ok(is_known.then(|| asked.iter().filter(is_silent).map(|pid| speakers.of(pid)).collect()))
+    asked.retain(|(pid, it)| {
+        !spoke.contains(pid.as_str()) && it.organization.as_ref().is_none_or(|own| !spoke.contains(own.0.as_str()))
+    });
+    let shown = asked.iter().take(limits::PEOPLE_SHOWN).map(|(pid, _)| Speaker::of(pid, request)).collect();
+    Ok(Some(Silent { count: asked.len(), shown }))
 }

@@ -102,7 +102,7 @@ fn known(request: &PageRequest<'_>, name: &str, form: &str) -> Option<Vec<Choice
         _ => return None,
     };
     let of = if noun == "organization" { params([]) } else { request.of_group() };
-    let all = request.walk::<Value>(&format!("{noun}_list"), of).ok()?.items;
+    let all = request.first::<Value>(&format!("{noun}_list"), of, CHOICES_MAX + 1).ok()?.items;
     let choice = |item: &Value| {
         let id = item.get("id")?.as_str()?;
         Some(Choice::new(

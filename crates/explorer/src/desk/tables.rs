@@ -1,15 +1,20 @@
 //! Lists to print or to save, made when they are asked for: with the names that the visitor may see, and that are not erased.
 
-use std::path::Path;
+use std::{cell::Cell, path::Path};
 
 use askama::Template;
 use plenary_core::Digest;
 use plenary_input::{attendance::rows, export, isolated};
 use plenary_procedure::state::IdentityField;
-use plenary_rpc::answer::{Contribution, Organization, Participant, Registrant};
+use plenary_rpc::{
+    answer::{Contribution, Organization, Participant, Registrant},
+    reader::Params,
+};
+use serde::de::DeserializeOwned;
 
 use crate::{
     desk::{completion::LIST_BYTES_MAX, reply::Reply, sent::Sent},
+    limits,
     page::{Layout, Names, PageError, PageRequest, Visitor, filters, format, request::params},
 };
 
@@ -23,12 +28,16 @@ struct Table {
     layout: Layout,
     headings: Row,
     rows: Vec<Row>,
+    is_truncated: bool,
 }
 
 struct Lists<'a> {
     request: &'a PageRequest<'a>,
     visitor: &'a Visitor,
-    names: Names,
+    names: Names<'a>,
+    /// Whether the list is saved, and so has all rows.
+    is_saved: bool,
+    is_truncated: Cell<bool>,
 }
 
 pub(super) fn answer(
@@ -37,10 +46,11 @@ pub(super) fn answer(
     name: &[&str],
     sent: &Sent,
 ) -> Result<Reply, PageError> {
-    let (group, lists) = (request.group_name()?, Lists { request, visitor, names: request.names()? });
+    let (group, is_saved) = (request.group_name()?, ["csv", "xlsx"].contains(&sent.typed.one("as")));
+    let lists = Lists { request, visitor, names: request.names(), is_saved, is_truncated: Cell::default() };
     let with = |more| [&OF_PERSON[..], &[more]].concat();
     let (title, headings, mut rows) = match name {
-        ["participants"] => ("Participants".to_owned(), with("Left"), lists.participants(group.as_str())?),
+        ["participants"] => ("Participants".to_owned(), with("Left"), lists.participants()?),
         ["registrations", meeting] => {
             (format!("Registered for meeting {meeting}"), with("Mode"), lists.registrations(meeting)?)
         }
@@ -51,7 +61,7 @@ pub(super) fn answer(
         ["contributions"] => (
             "Contributions".to_owned(),
             vec!["Number", "Title", "Source", "Meeting", "Received", "Standing"],
-            lists.contributions(group.as_str())?,
+            lists.contributions()?,
         ),
         _ => return Err(PageError::NoSuchPage),
     };
@@ -66,23 +76,39 @@ pub(super) fn answer(
     let (ending, bytes) = match sent.typed.one("as") {
         "csv" => ("csv", export::csv(&[vec![headings], rows].concat())?),
         "xlsx" => ("xlsx", export::xlsx(&[vec![headings], rows].concat())?),
-        _ => return Ok(Reply::Page(Table { layout: request.layout(&title).personal(), headings, rows }.render()?)),
+        _ => {
+            let (layout, is_truncated) = (request.layout(&title).personal(), lists.is_truncated.get());
+            return Ok(Reply::Page(Table { layout, headings, rows, is_truncated }.render()?));
+        }
     };
     Ok(Reply::File(format!("{group}-{}.{ending}", title.to_lowercase().replace(' ', "-")), bytes))
 }
 
 impl Lists<'_> {
+    /// All that a list holds, or as much as one page shows.
+    fn read<T: DeserializeOwned>(&self, method: &str, params: Params) -> Result<Vec<T>, PageError> {
+        if self.is_saved {
+            return Ok(self.request.reader.walk(method, params, usize::MAX)?.0);
+        }
+        let first = self.request.first(method, params, limits::PRINTED_MAX)?;
+        self.is_truncated.set(first.is_truncated);
+        Ok(first.items)
+    }
+
     fn person(&self, it: Participant, more: &str) -> Row {
         let held = [IdentityField::Name, IdentityField::Email, IdentityField::Affiliation]
             .map(|field| self.visitor.disclose(&it.group, &it.id, field).unwrap_or_default());
-        let organization = it.organization.as_deref().map_or("", |id| self.names.of(id)).to_owned();
+        let organization = it.organization.as_deref().map(|id| self.names.of(id)).unwrap_or_default();
         held.into_iter()
             .chain([organization, it.country, format::title(&it.category), it.id, more.to_owned()])
             .collect()
     }
 
-    fn participants(&self, group: &str) -> Result<Vec<Row>, PageError> {
-        let all = self.request.reader.all::<Participant>(group)?.into_iter().filter(|it| it.merged_into.is_none());
+    fn participants(&self) -> Result<Vec<Row>, PageError> {
+        let all = self
+            .read::<Participant>("participant_list", self.request.of_group())?
+            .into_iter()
+            .filter(|it| it.merged_into.is_none());
         Ok(all
             .map(|it| (it.left.map(|left| format!("{:.10}", left.to_string())), it))
             .map(|(left, it)| self.person(it, &left.unwrap_or_default()))
@@ -90,11 +116,7 @@ impl Lists<'_> {
     }
 
     fn registrations(&self, meeting: &str) -> Result<Vec<Row>, PageError> {
-        let (all, _) = self.request.reader.walk::<Registrant>(
-            "meeting_listParticipants",
-            self.request.of_id(meeting),
-            usize::MAX,
-        )?;
+        let all = self.read::<Registrant>("meeting_listParticipants", self.request.of_id(meeting))?;
         all.iter().map(|it| Ok(self.person(self.request.noun(&it.participant)?, &it.mode))).collect()
     }
 
@@ -115,7 +137,7 @@ impl Lists<'_> {
                 own(IdentityField::Name, it.name),
                 None,
                 own(IdentityField::Affiliation, it.affiliation),
-                it.organization.map(|id| self.names.of(id.0.as_str()).to_owned()),
+                it.organization.map(|id| self.names.of(id.0.as_str())),
                 it.country.map(|country| country.to_string()),
                 serde_json::json!(it.category).as_str().map(format::title),
                 Some(pid),
@@ -127,7 +149,7 @@ impl Lists<'_> {
     }
 
     fn organizations(&self) -> Result<Vec<Row>, PageError> {
-        let (all, _) = self.request.reader.walk::<Organization>("organization_list", params([]), usize::MAX)?;
+        let all = self.read::<Organization>("organization_list", params([]))?;
         Ok(all
             .into_iter()
             .map(|it| {
@@ -141,11 +163,11 @@ impl Lists<'_> {
             .collect())
     }
 
-    fn contributions(&self, group: &str) -> Result<Vec<Row>, PageError> {
+    fn contributions(&self) -> Result<Vec<Row>, PageError> {
         let row = |it: Contribution| {
             let sources = it.sources.iter().map(|id| self.names.of(id)).collect::<Vec<_>>().join("; ");
             vec![it.id, it.title, sources, it.meeting, it.received, format::plain(&it.standing)]
         };
-        Ok(self.request.reader.all(group)?.into_iter().map(row).collect())
+        Ok(self.read("contribution_list", self.request.of_group())?.into_iter().map(row).collect())
     }
 }

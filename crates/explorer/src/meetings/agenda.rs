@@ -33,7 +33,7 @@ pub(crate) fn latest(
 
 /// The page.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
-    let (meeting, names) = (request.noun::<Meeting>(id)?, request.names()?);
+    let (meeting, names) = (request.noun::<Meeting>(id)?, request.names());
     let (record, items) = latest(request, &meeting)?;
     let with_documents = |item: AgendaItem| {
         let numbers = || item.documents.iter().map(|number| number.0.as_str());

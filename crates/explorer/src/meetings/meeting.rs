@@ -3,18 +3,14 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
-use plenary_rpc::answer::{
-    Action, Decision, Document, DueDate, Meeting, Page, Participant, Record, RecordLine, Registrant,
-};
+use plenary_procedure::state::Participant;
+use plenary_rpc::answer::{Action, Decision, Document, DueDate, Meeting, Page, Record, RecordLine, Registrant};
 
 use crate::{
     contributions::Excerpt,
     limits,
     meetings::schedule::Schedule,
-    page::{
-        Finding, Layout, Link, Names, PageError, PageRequest, RecordRow, filters, format, offer,
-        request::{All, params},
-    },
+    page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
 };
 
 #[derive(Template)]
@@ -26,6 +22,7 @@ struct MeetingPage {
     findings: Vec<Finding>,
     contributions: Excerpt,
     present: Vec<Present>,
+    has_more_present: bool,
     documents: Vec<Document>,
     decisions: Vec<Decision>,
     actions: Vec<Action>,
@@ -42,22 +39,21 @@ struct Present {
 /// The page of a meeting.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let meeting: Meeting = request.noun(id)?;
-    let names = request.names()?;
     let subject = format!("{}/meeting/{id}", meeting.group);
     let timeline: Page<RecordLine> =
         request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;
     let notice = request.record(meeting.notice)?;
     let deadlines: Vec<DueDate> = request.ask("meeting_listDeadlines", &request.of_id(id))?;
-    let (items, is_truncated) =
-        request.reader.walk("meeting_listDocuments", request.of_id(id), limits::CONTRIBUTIONS_SHOWN)?;
+    let registered = request.first("meeting_listParticipants", request.of_id(id), limits::PEOPLE_SHOWN)?;
     let findings = |notice: &Record| notice.line.findings.iter().cloned().map(Finding::from).collect();
     let is_of_it = |other: &Option<String>| other.as_deref() == Some(id);
     let page = MeetingPage {
         layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
         findings: notice.as_ref().map(findings).unwrap_or_default(),
-        contributions: Excerpt::of(&subject, All { items, is_truncated }, &names, request),
-        present: present(request, id, &names)?,
+        contributions: Excerpt::of(&subject, request)?,
+        present: present(request, registered.items),
+        has_more_present: registered.is_truncated,
         documents: request.all::<Document>()?.items.into_iter().filter(|document| document.meeting == id).collect(),
         decisions: request.all::<Decision>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
         actions: request.all::<Action>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
@@ -69,20 +65,17 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
 }
 
 /// The registered participants, by organisation.
-fn present(request: &PageRequest<'_>, id: &str, names: &Names) -> Result<Vec<Present>, PageError> {
-    let registrants = request.walk::<Registrant>("meeting_listParticipants", request.of_id(id))?.items;
-    let participants = request.all::<Participant>()?.items;
-    let of: BTreeMap<&str, Option<&String>> =
-        participants.iter().map(|it| (it.id.as_str(), it.organization.as_ref())).collect();
-    let mut groups: BTreeMap<Option<&String>, Vec<(Link, String)>> = BTreeMap::new();
+fn present(request: &PageRequest<'_>, registrants: Vec<Registrant>) -> Vec<Present> {
+    let mut groups: BTreeMap<Option<String>, Vec<(Link, String)>> = BTreeMap::new();
     for registrant in registrants {
-        let organization = of.get(registrant.participant.as_str()).copied().flatten();
+        let person = request.state::<Participant>(&format!("participant/{}", registrant.participant));
+        let organization = person.and_then(|it| it.organization).map(|id| id.to_string());
         let link = Link {
             label: request.paths.person(&registrant.participant),
             path: request.paths.to("participants", &registrant.participant),
         };
         groups.entry(organization).or_default().push((link, format::plain(&registrant.mode)));
     }
-    let link = |id: &String| names.link(id, &request.paths);
-    Ok(groups.into_iter().map(|(id, people)| Present { organization: id.map(link), people }).collect())
+    let link = |id: String| request.names().link(&id, &request.paths);
+    groups.into_iter().map(|(id, people)| Present { organization: id.map(link), people }).collect()
 }

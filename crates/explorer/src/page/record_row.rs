@@ -6,7 +6,10 @@ use plenary_rpc::{
     json::{Hash, Number, Time},
 };
 
-use crate::page::{Link, Paths, link};
+use crate::{
+    limits,
+    page::{Link, Paths, link},
+};
 
 /// A record in a list.
 pub(crate) struct RecordRow {
@@ -22,6 +25,8 @@ pub(crate) struct RecordRow {
     pub(crate) signers: Vec<Link>,
     /// What it is about.
     pub(crate) about: Vec<Link>,
+    /// Whether it is about more than that.
+    pub(crate) is_about_more: bool,
     /// The rules that it does not meet.
     pub(crate) remarks: Vec<Remark>,
     /// The record.
@@ -51,6 +56,8 @@ impl RecordRow {
         if about.len() > 1 {
             about.retain(|link| link.label != link::GROUP);
         }
+        let is_about_more = limits::SUBJECTS_SHOWN < about.len();
+        about.truncate(limits::SUBJECTS_SHOWN);
         let home = line.group.as_deref().map_or_else(|| paths.clone(), |group| paths.of(group, own));
         let remarks = line.findings.into_iter().filter_map(|finding| {
             let is_remark = matches!(finding.result, FindingWord::Waived | FindingWord::Broken);
@@ -63,6 +70,7 @@ impl RecordRow {
             number: line.number.filter(|number| about.iter().all(|link| !link.label.ends_with(number.as_str()))),
             signers: line.signers.iter().map(|signer| link::to_signer(&signer.role, &signer.who, &home)).collect(),
             about,
+            is_about_more,
             remarks: remarks.collect(),
             id: line.id,
         }

@@ -1,18 +1,15 @@
 //! A request for a page: its parameters, and how the page reads the ledger.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Mutex, PoisonError},
-};
+use std::sync::{Mutex, PoisonError};
 
-use plenary_core::{Digest, Moment, Name};
+use plenary_core::{Digest, Height, Moment, Name};
 use plenary_input::timezone;
 use plenary_procedure::{
     record::{Capacity, RecordType},
-    state::Noun,
+    state::{Noun, Organization},
 };
 use plenary_rpc::{
-    answer::{Block, Group, Named, NodeStatus, Organization, Page, Record, RecordLine},
+    answer::{Group, Named, NodeStatus, Page, Record, RecordLine},
     challenge::Requester,
     json::Hash,
     reader::{Params, Reader},
@@ -54,23 +51,31 @@ pub(crate) struct All<T> {
     pub(crate) is_truncated: bool,
 }
 
-/// The names of organisations, by id.
-pub(crate) struct Names(BTreeMap<String, String>);
+/// The names of organisations, each looked up when a page shows it.
+#[derive(Clone, Copy)]
+pub(crate) struct Names<'a>(pub(crate) Reader<'a>);
 
-impl Names {
-    /// The name of an organisation, or its id if it is not on record.
-    pub(crate) fn of<'a>(&'a self, id: &'a str) -> &'a str {
-        self.0.get(id).map_or(id, String::as_str)
+impl Names<'_> {
+    fn find(&self, id: &str) -> Option<Organization> {
+        self.0.state(&format!("organization/{id}")).ok().flatten()
+    }
+
+    /// The name of an organisation, or its id if it is not on record; the ledger's founders have abbreviations alone.
+    pub(crate) fn of(&self, id: &str) -> String {
+        match self.find(id) {
+            Some(found) => found.title.map_or_else(|| id.to_uppercase(), |title| title.to_string()),
+            None => id.to_owned(),
+        }
     }
 
     /// Whether an organisation is registered; the operator of a validator need not be.
     pub(crate) fn has(&self, id: &str) -> bool {
-        self.0.contains_key(id)
+        self.find(id).is_some()
     }
 
     /// The link to the page of an organisation.
     pub(crate) fn link(&self, id: &str, paths: &Paths) -> Link {
-        Link { label: self.of(id).to_owned(), path: paths.to("organisations", id) }
+        Link { label: self.of(id), path: paths.to("organisations", id) }
     }
 
     /// The organisations as links.
@@ -88,7 +93,8 @@ impl<'a> PageRequest<'a> {
     /// Reads what every page shows.
     pub(crate) fn begin(reader: Reader<'a>, address: &'a Address, tally: &'a Mutex<Tally>) -> Result<Self, PageError> {
         let node: NodeStatus = reader.ask("node_getStatus", &Params::new())?;
-        let block: Block = reader.ask("ledger_getBlock", &params([("height", node.head.height.0.into())]))?;
+        let last = Height::new(node.head.height.0).map(|height| reader.view().outline(height)).transpose()?.flatten();
+        let signers = last.iter().flat_map(|block| &block.signers).map(ToString::to_string).collect();
         let named = address.group.as_deref().map_or(Value::Null, Value::from);
         let group = match reader.ask::<Group>("group_get", &params([("group", named)])) {
             Ok(group) => Some(group),
@@ -105,8 +111,7 @@ impl<'a> PageRequest<'a> {
         };
         let mut paths = address.paths();
         paths.usual = group.as_ref().map(|group| group.id.clone());
-        let mut request =
-            Self { address, paths, group, node, offices: Offices::default(), reader, signers: block.signers, tally };
+        let mut request = Self { address, paths, group, node, offices: Offices::default(), reader, signers, tally };
         if let (Some(visitor), None) = (&address.visitor, address.parameters.as_of) {
             request.offices = request.offices_of(visitor.member())?;
         }
@@ -238,6 +243,18 @@ impl<'a> PageRequest<'a> {
         Ok(All { items, is_truncated })
     }
 
+    /// The beginning of a list, in one call.
+    pub(crate) fn first<T: DeserializeOwned>(
+        &self,
+        method: &str,
+        mut params: Params,
+        most: usize,
+    ) -> Result<All<T>, PageError> {
+        params.insert("limit".to_owned(), most.into());
+        let Page { items, has_more, .. } = self.ask(method, &params)?;
+        Ok(All { items, is_truncated: has_more })
+    }
+
     /// The newest records before the `end`-th whose entries hold `words`, and where to go on.
     ///
     /// The store has no list by signer or group; few entries have to be parsed, so that many can be looked at.
@@ -298,11 +315,9 @@ impl<'a> PageRequest<'a> {
         Ok(tally.clone())
     }
 
-    /// The names of the organisations; those that founded the ledger have none but their abbreviations.
-    pub(crate) fn names(&self) -> Result<Names, PageError> {
-        let all = self.walk::<Organization>("organization_list", Params::new())?;
-        let name = |it: Organization| (it.id.clone(), it.title.unwrap_or_else(|| it.id.to_uppercase()));
-        Ok(Names(all.items.into_iter().map(name).collect()))
+    /// The names of the organisations.
+    pub(crate) const fn names(&self) -> Names<'a> {
+        Names(self.reader)
     }
 
     /// Records as lines of a list.

@@ -23,7 +23,7 @@ struct ParticipantPage {
 /// The page of a participant.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let participant: Participant = request.noun(id)?;
-    let names = request.names()?;
+    let names = request.names();
     let subject = format!("{}/participant/{id}", participant.group);
     let timeline: Page<RecordLine> =
         request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;
@@ -33,7 +33,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
             .offering(offer::of_participant(request, id)),
         organization: participant.organization.as_ref().map(|id| names.link(id, &request.paths)),
         roles: roles(request, id)?,
-        contributions: Excerpt::of(&subject, request.all()?, &names, request),
+        contributions: Excerpt::of(&subject, request)?,
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         participant,

@@ -176,6 +176,10 @@ impl View for HistoricalView {
         if height <= self.head.height { self.present.block(height) } else { Ok(None) }
     }
 
+    fn outline(&self, height: Height) -> Result<Option<BlockView>, ViewError> {
+        if height <= self.head.height { self.present.outline(height) } else { Ok(None) }
+    }
+
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, ViewError> {
         if index < self.head.log.size { self.present.entry(index) } else { Ok(None) }
     }

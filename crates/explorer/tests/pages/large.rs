@@ -1,5 +1,6 @@
 //! More than one page reads: pages stay small, and nothing is out of reach.
 
+use plenary_tests::{keys::key, records::any_record};
 use serde_json::json;
 
 use super::*;
@@ -10,17 +11,104 @@ fn link(page: &str, words: &str) -> Option<String> {
     Some(before.rsplit('"').next()?.replace("&#38;", "&").replace("&amp;", "&"))
 }
 
+/// Plants a contribution for the first meeting; gives its subject.
+fn contribute(view: &Node, number: usize, title: &str, source: &str) -> String {
+    let state = json!({
+        "meeting": "1", "title": title, "sources": [source], "revision": 1, "revision_on_time": 1,
+        "manifest": Digest::ZERO.to_string(), "received": "2017-10-05", "revised": "2017-10-05", "standing": "OnTime",
+        "parts": [], "patents": [], "word": "Author", "redactions": 0, "taken_into": [], "waivers": [],
+    });
+    let subject = format!("fg-dlt/contribution/DLT-I-{number:03}");
+    view.plant(&subject, "Contribution", state);
+    subject
+}
+
+/// The pseudonym of one of many.
+fn pid(number: usize) -> String {
+    format!("f{number:031x}")
+}
+
+/// So many more participants, who all have registered for the first meeting and supported the text.
+fn crowd(view: &Node, count: usize) {
+    let key = key("member");
+    for pid in (0..count).map(pid) {
+        view.enrol(&format!("fg-dlt/{pid}"), &key);
+        view.plant(&format!("fg-dlt/meeting/1/registration/{pid}"), "Registration", json!({ "mode": "remote" }));
+        let position = json!({ "value": "support", "statements": 1 });
+        view.plant(&format!("fg-dlt/call/D1.1-C1/position/{pid}"), "Position", position);
+    }
+}
+
+#[tokio::test]
+async fn a_crowd_makes_no_page_large_and_nobody_is_out_of_reach() {
+    let view = Node::with(3);
+    crowd(&view, 2_100);
+    let router = open(&view);
+    for (path, words) in [
+        ("/", "participants"),
+        ("/meetings/1", "this is not all of it"),
+        ("/deliverables/D1.1", "More have answered"),
+        ("/organisations/org-0000", "There may be more"),
+    ] {
+        let page = get(&router, path).await;
+        assert!(page.status == 200 && page.body.contains(words), "{path}: {}", page.body);
+        assert!(page.bytes <= 150_000, "{path}: {}", page.bytes);
+    }
+    let (mut next, mut found) = (Some("/participants".to_owned()), BTreeSet::new());
+    while let Some(path) = next {
+        let page = get(&router, &path).await;
+        assert!(page.bytes <= 150_000, "{path}: {}", page.bytes);
+        found.extend(Markup::read(&page.body).links.into_iter().filter(|link| link.starts_with("/participants/f")));
+        next = link(&page.body, "Go on");
+    }
+    assert_eq!(found.len(), 2_100);
+    // Registrations stand between the meetings, by their names.
+    assert!(get(&router, "/search?find=meeting+2").await.body.contains("href=\"/meetings/2\""));
+}
+
+#[tokio::test]
+async fn the_last_of_many_who_has_answered_is_not_asked_again() {
+    let view = Node::with(3);
+    crowd(&view, 2_600);
+    view.enrol(&format!("fg-dlt/{}", pid(2_600)), &key("member"));
+    let router = open(&view);
+    for (number, is_asked) in [(2_599, false), (2_600, true)] {
+        let work = get(&router, &format!("/work/{}.json", pid(number))).await.body;
+        assert_eq!(work.contains("The group is asked"), is_asked, "{work}");
+    }
+}
+
+#[tokio::test]
+async fn the_latest_of_many_contributions_are_shown_counted_and_found() {
+    let view = Node::with(3);
+    for number in 4..2_500 {
+        contribute(&view, number, "One of many", "org-0001");
+    }
+    let last = contribute(&view, 2_500, "On quokkas", "org-0002");
+    view.plant("fg-dlt/contributions", "Contributions", json!({ "given": 2_500, "sources": {} }));
+    let record = any_record(view.id(), "contribution.submit", ("secretariat", "tsb"), json!({ "title": "On quokkas" }));
+    view.put(&[&last], &record, Vec::new());
+    let router = open(&view);
+    assert!(get(&router, "/").await.body.contains("<b>2500</b> contributions"));
+    assert!(get(&router, "/organisations/org-0002").await.body.contains("On quokkas"));
+    for words in ["quokka", "dlt+i+2500"] {
+        let mut page = String::new();
+        // Each search waits a moment for what is being read.
+        for _ in 0..10_000 {
+            page = get(&router, &format!("/search?find={words}")).await.body;
+            if !page.contains("has yet to read") {
+                break;
+            }
+        }
+        assert!(page.contains(">1 result<") && page.contains("On quokkas"), "{words}: {page}");
+    }
+}
+
 #[tokio::test]
 async fn every_contribution_is_reached_from_its_meeting_and_its_source() {
     let view = Node::with(3);
     for at in 1_000..3_500 {
-        let state = json!({
-            "meeting": "1", "title": "One of many", "sources": [if at < 3_490 { "org-0001" } else { "org-0002" }],
-            "revision": 1, "revision_on_time": 1, "manifest": Digest::ZERO.to_string(), "received": "2017-10-05",
-            "revised": "2017-10-05", "standing": "OnTime", "parts": [], "patents": [], "word": "Author",
-            "redactions": 0, "taken_into": [], "waivers": [],
-        });
-        view.plant(&format!("fg-dlt/contribution/DLT-I-{at}"), "Contribution", state);
+        contribute(&view, at, "One of many", if at < 3_490 { "org-0001" } else { "org-0002" });
     }
     let router = open(&view);
     for (path, count) in [("/meetings/1", 2_500), ("/organisations/org-0002", 10)] {
@@ -38,10 +126,10 @@ async fn every_contribution_is_reached_from_its_meeting_and_its_source() {
 
 #[tokio::test]
 async fn what_one_look_cannot_count_the_next_one_does() {
-    let router = open(&Node::with(4_100));
+    let router = open(&Node::with(2_100));
     let rules = async || Markup::read(&get(&router, "/rules").await.body).text.replace(',', "");
     assert!(rules().await.contains("Counted since"));
     for whole in [rules().await, rules().await] {
-        assert!(whole.contains("Counted over every record") && whole.contains("met 4100 times"), "{whole}");
+        assert!(whole.contains("Counted over every record") && whole.contains("met 2100 times"), "{whole}");
     }
 }
