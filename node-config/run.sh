@@ -8,6 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export PATH="$HOME/.cargo/bin:$PATH"
+X86_64=x86_64-unknown-linux-gnu
 
 as_root() {
   if ((EUID == 0)); then "$@"; else sudo "$@"; fi
@@ -65,11 +66,34 @@ install_alone() { # package, and the program in it: the package would start a se
   rm -r "$folder"
 }
 
+second_build() { # profile; for x86-64-v4 with IFMA, which curve25519-dalek takes as the sign to verify with AVX-512
+  local rocksdb
+  # Its C++ is most of a build and gains little, so the library of the first one is linked.
+  rocksdb=$(cargo build --profile "$1" --locked --quiet --message-format json |
+    sed -n 's/.*"out_dir":"\([^"]*\/librocksdb-sys-[^"]*\)".*/\1/p')
+  [[ -f "$rocksdb/librocksdb.a" ]] || {
+    echo "the first build's RocksDB is not found" >&2
+    return 1
+  }
+  # With a target the flags reach no build script, so that a machine without these instructions can build it too.
+  ROCKSDB_LIB_DIR=$rocksdb ROCKSDB_STATIC=1 RUSTFLAGS='-C target-cpu=x86-64-v4 -C target-feature=+avx512ifma' \
+    cargo build --profile "$1" --locked --target "$X86_64"
+}
+
 package() { # profile, whose folder has the same name, but for dev
-  local built="${CARGO_TARGET_DIR:-target}/${1/#dev/debug}" stage=target/package
+  local target=${CARGO_TARGET_DIR:-target} folder=${1/#dev/debug} stage=target/package
+  local built=$target/$folder
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked
-  PLENARY_COMMIT=$(git rev-parse HEAD || echo unknown) cargo build --profile "$1" --locked
+  PLENARY_COMMIT=$(git rev-parse HEAD || echo unknown)
+  export PLENARY_COMMIT
+  cargo build --profile "$1" --locked
   rm -rf "$stage"
+  mkdir -p "$stage/lib"
+  cp node-config/choose-build "$stage/lib"
+  if [[ "$(rustc --print host-tuple)" == "$X86_64" ]]; then
+    second_build "$1"
+    strip -o "$stage/lib/plenary-x86-64-v4" "$target/$X86_64/$folder/plenary"
+  fi
   "$built/plenary" man "$stage/man" --quiet
   gzip --best --no-name "$stage"/man/*
   "$built/plenary" completions bash >"$stage/plenary"

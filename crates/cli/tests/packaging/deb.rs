@@ -27,7 +27,7 @@ fn package(stage: &Path) -> Option<PathBuf> {
     let manifest =
         Table::from_iter([("package".to_owned(), Value::Table(about)), ("bin".to_owned(), own["bin"].clone())]);
     let made = stage.join("target/package");
-    for folder in ["crates/cli/src", "target/release", "target/package"] {
+    for folder in ["crates/cli/src", "target/release", "target/package/lib"] {
         fs::create_dir_all(stage.join(folder)).unwrap();
     }
     fs::write(stage.join("Cargo.toml"), "[workspace]\nresolver = \"3\"\nmembers = [\"crates/cli\"]\n").unwrap();
@@ -38,6 +38,10 @@ fn package(stage: &Path) -> Option<PathBuf> {
     }
     let program = env!("CARGO_BIN_EXE_plenary");
     symlink(program, stage.join("target/release/plenary")).unwrap();
+    fs::copy(root().join("node-config/choose-build"), made.join("lib/choose-build")).unwrap();
+    // A second build would take minutes, and which one is chosen does not depend on what is in it.
+    fs::write(made.join("lib/plenary-x86-64-v4"), "#!/bin/sh\nexec /usr/lib/plenary/plenary-portable \"$@\"\n")
+        .unwrap();
     assert!(run(program, &["man", made.join("man").to_str().unwrap()])?.status.success());
     for (shell, name) in [("bash", "plenary"), ("zsh", "_plenary"), ("fish", "plenary.fish")] {
         fs::write(made.join(name), run(program, &["completions", shell])?.stdout).unwrap();
@@ -89,6 +93,11 @@ fn a_purged_package_leaves_nothing_but_what_a_node_has_made() {
         "/var/lib/plenary/node.toml",
     ] {
         assert!(installed.keys().any(|it| it.ends_with(path)), "{path} is not there: {text}");
+    }
+    //    the processor, the build that is chosen
+    for (step, build) in [("without IFMA", "portable"), ("with IFMA", "x86-64-v4"), ("moved", "portable")] {
+        let chosen = Vec::from_iter(steps[step].keys().copied());
+        assert_eq!(chosen, [format!("/usr/lib/plenary/plenary-{build}")], "{step}");
     }
     assert!(!steps.contains_key("purged"), "something is left: {text}");
     let home = "/var/lib/plenary";

@@ -22,13 +22,31 @@ files() {
   find "$room/changes" -path '*plenary*' ! -type c -printf '%U /%P\n'
 }
 
+processor() { # what it has beside x86-64-v4
+  echo "flags : cx16 lahf_lm pni popcnt sse4_1 sse4_2 ssse3 abm avx avx2 bmi1 bmi2 f16c fma movbe xsave" \
+    "avx512f avx512bw avx512cd avx512dq avx512vl $1" >"$room/cpuinfo"
+}
+
+chosen() {
+  echo "$1:"
+  echo "0 $(chroot "$copy" readlink -f /usr/bin/plenary)"
+}
+
+processor avx512vbmi
+mount --bind "$room/cpuinfo" "$copy/proc/cpuinfo"
 within dpkg --no-triggers --install package.deb
 files installed
+chosen "without IFMA"
 within dpkg --no-triggers --purge plenary
 files purged
+processor avx512ifma
 within dpkg --no-triggers --install package.deb
+chosen "with IFMA"
 within plenary init --name operator-a --org operator-a --address 192.0.2.1:26701
 files "in use"
+processor avx512vbmi
+within /usr/lib/plenary/choose-build
+chosen moved
 within dpkg --no-triggers --remove plenary
 files removed
 within dpkg --no-triggers --purge plenary

@@ -91,7 +91,7 @@ fn what_the_package_holds_is_there_or_made() {
     for source in sources.filter(|source| !source.contains("target/")) {
         assert!(Path::new(env!("CARGO_MANIFEST_DIR")).join(source).is_file(), "{source}");
     }
-    for ending in ["service", "sysusers", "tmpfile", "postinst", "postrm"] {
+    for ending in ["service", "sysusers", "tmpfile", "postinst", "prerm", "postrm"] {
         assert!(!config(&format!("plenary.{ending}")).is_empty());
     }
 }
