@@ -38,13 +38,16 @@ fn the_benchmark_measures_and_cleans_up() {
         "/saturation/blocks",
         "/saturation/cpu_us_per_record",
         "/saturation/stage_us_per_record/execute",
+        "/saturation/settled/cpu_us_per_record",
         "/latency/0/p50_ms",
+        "/latency/0/p50_verifications",
         "/latency/1/p99_ms",
     ] {
         assert!(number(pointer) > 0.0, "{pointer}: {figures}");
     }
     assert_eq!(number("/setting/validators").to_bits(), 4.0_f64.to_bits());
     assert_eq!(number("/latency/0/rate").to_bits(), 20.0_f64.to_bits());
+    assert!(number("/saturation/records") < number("/saturation/settled/records"), "it counts the warm-up too");
     let left: Vec<_> = fs::read_dir(folder.path()).unwrap().map(|entry| entry.unwrap().path()).collect();
     assert!(left.is_empty(), "{left:?}");
 }
@@ -68,10 +71,22 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         serde_json::from_slice::<Value>(&output.stdout).unwrap()
     };
-    let size = run("--validators 5")["saturation"]["ledger_records"].as_u64();
-    let figures = run("--kept --also overload,dead,pages,catch-up");
+    let first = run("--validators 5 --participants 20 --organisations 10 --positions 50");
+    assert_eq!(first["crowd"]["enrolments"]["records"], 17, "{first}");
+    // Thirty speak, and so twenty of them a second time.
+    let positions = first["crowd"]["positions"].as_array().unwrap();
+    assert_eq!(Vec::from_iter(positions.iter().map(|part| &part["records"])), [10; 5], "{first}");
+    let size = positions[4]["ledger_records"].as_u64();
+    let figures = run("--kept --participants 25 --organisations 10 --also overload,dead,pages,catch-up");
+    assert_eq!(figures["crowd"]["enrolments"]["records"], 5, "the others are known: {figures}");
     assert!(figures["setting"]["validators"] == 5 && size < figures["saturation"]["ledger_records"].as_u64());
-    for pointer in ["/overload/sent_per_second", "/dead/gap_ms", "/catch_up_per_second", "/pages/start_ms"] {
+    for pointer in [
+        "/overload/sent_per_second",
+        "/overload/taken/memory_each_second_mib/1",
+        "/dead/gap_ms",
+        "/catch_up_per_second",
+        "/pages/start_ms",
+    ] {
         assert!(Some(0) < figures.pointer(pointer).and_then(Value::as_u64), "{pointer}: {figures}");
     }
     let pages = figures["pages"]["first"].as_array().unwrap();

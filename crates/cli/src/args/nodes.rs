@@ -185,6 +185,15 @@ pub struct BenchArgs {
     /// How many participants sign
     #[arg(long, value_name = "NUMBER", default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=1_000))]
     pub signers: u16,
+    /// How many participants there are after the first three measurements; all of them sign from then on
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    pub participants: u16,
+    /// How many organisations there are by then; participants belong to them, and contributions name them as sources
+    #[arg(long, alias = "organizations", value_name = "NUMBER", default_value_t = 0)]
+    pub organisations: u16,
+    /// How many positions they then state in one call
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    pub positions: u32,
     /// Records in one call while the validators are saturated
     #[arg(long, value_name = "NUMBER", default_value_t = 20, value_parser = clap::value_parser!(u16).range(1..=100))]
     pub batch: u16,

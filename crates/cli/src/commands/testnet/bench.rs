@@ -3,16 +3,15 @@
 //! The validators are processes, started as an operator starts them, with every
 //! check and every sync. Participants' records come to all of them through
 //! JSON-RPC: first few of them, then as many as the validators take, then seven
-//! tenths of that. The figures are shown; nothing decides whether they are good.
+//! tenths of that. Then the group and the ledger may grow. The figures are shown; nothing decides whether they are good.
 
 use std::{
     fs,
     path::{Path, PathBuf},
 };
 
-use plenary_core::Genesis;
-
 pub mod figures;
+pub mod group;
 pub mod host;
 pub mod latency;
 pub mod load;
@@ -25,14 +24,14 @@ pub mod trials;
 pub mod workload;
 
 use self::{
-    figures::{Figures, Limit, Program, RecordSize, Setting},
+    figures::{Crowd, Figures, Limit, Program, RecordSize, Saturation, Setting},
     host::Host,
     load::Load,
     nodes::Nodes,
     workload::Workload,
 };
 use crate::{
-    args::BenchArgs,
+    args::{BenchArgs, BenchTrial},
     client::machine::Machine,
     commands::{
         nodes::start,
@@ -110,35 +109,40 @@ impl Bench<'_> {
     async fn measure(self, screen: &mut Screen<'_>) -> Result<Figures, Problem> {
         let (args, network) = (self.args, self.network);
         testnet::start_all(network, screen).await?;
-        let nodes = Nodes::of(network, network.names())?;
-        let ledger = Genesis::ledger(&network.genesis()?);
-        let workload = Workload::new(ledger, args.signers, (self.machine.now(), nodes.committed().await?.0))?;
+        let (recorded, _) = Nodes::of(network, network.names())?.committed().await?;
+        let workload = Workload::new(network, (self.machine.now(), recorded))?;
+        // Few networks come near the limit: verifying is not all that they do.
+        let ceiling = self.limit.records_per_second.saturating_mul(3) / 5;
+        let mut load = Load { args, network, workload, ceiling, verified: self.limit.verified_per_core_second };
+        if recorded == 0 {
+            group::found(&load, self.machine).await?;
+        }
         screen.say(&format!("enrolling {} participants", args.signers));
-        setup::set(network, &nodes, &workload, self.machine.now()).await?;
-        // No network comes near the limit: verifying is not all that it does.
-        let mut load = Load { args, network, workload, ceiling: self.limit.records_per_second.saturating_mul(3) / 5 };
+        group::widen(&mut load, args.signers, args.organisations.min(args.signers)).await?;
 
         let seconds = args.seconds;
         screen.say(&format!("sending {} records per second for {seconds} s", args.rate));
         let calm = load.steady(args.rate.into(), seconds).await?;
 
-        let run = load.prepare(None)?;
-        let record = RecordSize::of(run.records.first(), args.signers);
+        let record = RecordSize::of(load.workload.make(1)?.first(), args.signers);
         screen.say(&format!("sending records as fast as they are taken, for {seconds} s"));
-        let saturation = load.saturate(run).await?;
+        let saturation = load.saturate().await?;
 
         let rate = (saturation.records_per_second.saturating_mul(7) / 10).max(1);
         screen.say(&format!("sending {rate} records per second for {seconds} s"));
         let brisk = load.steady(rate, seconds).await?;
 
-        let mut growth = Vec::new();
-        while let Some(size) =
-            Some(growth.last().unwrap_or(&saturation).ledger_records).filter(|size| Some(*size) < args.records)
-        {
+        let (crowd, called) = self.crowd(&mut load, screen).await?;
+        let mut growth: Vec<Saturation> = Vec::new();
+        loop {
+            let (size, _) = load.nodes()?.committed().await?;
+            if args.records <= Some(size) {
+                break;
+            }
             screen.say(&format!("the ledger has {size} records; sending more"));
-            let run = load.prepare(None)?;
-            growth.push(load.saturate(run).await?);
+            growth.push(load.saturate().await?);
         }
+        let (last, memory_peak_mib) = (growth.last().unwrap_or(&saturation), load.nodes()?.memory_peak_mib()?);
         Ok(Figures {
             host: self.host,
             program: Program::this(),
@@ -146,10 +150,31 @@ impl Bench<'_> {
             record,
             ratio: figures::ratio(saturation.records_per_second, self.limit.records_per_second),
             limit: self.limit,
-            trials: trials::run(&mut load, growth.last().unwrap_or(&saturation).records_per_second, screen).await?,
+            trials: trials::run(&mut load, (last.records_per_second, &called), screen).await?,
+            crowd,
+            memory_peak_mib,
+            growth_ratio: growth.last().and_then(|last| Some(last.settled?.ratio(&saturation.settled?))),
             saturation,
             latency: vec![calm, brisk],
             growth,
         })
+    }
+
+    /// Lets the group grow and answer a call, as far as that is asked for; also gives the deliverable of the call.
+    async fn crowd(&self, load: &mut Load<'_>, screen: &mut Screen<'_>) -> Result<(Crowd, String), Problem> {
+        let BenchArgs { signers, organisations, positions, .. } = *self.args;
+        let participants = self.args.participants.max(signers);
+        let mut crowd = Crowd { participants, organisations, ..Crowd::default() };
+        if signers < participants.max(organisations) {
+            screen.say(&format!("going on with {participants} participants and {organisations} organisations"));
+            crowd.enrolments = group::widen(load, participants, organisations).await?;
+        }
+        if positions == 0 && !self.args.also.contains(&BenchTrial::Pages) {
+            return Ok((crowd, String::new()));
+        }
+        screen.say(&format!("opening a call, and sending {positions} positions"));
+        let called = group::ask(load, self.machine).await?;
+        crowd.positions = group::answer(load, &called, positions.into()).await?;
+        Ok((crowd, called))
     }
 }

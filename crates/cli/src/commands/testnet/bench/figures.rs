@@ -27,11 +27,45 @@ pub struct Figures {
     pub ratio: f64,
     /// How long records took.
     pub latency: Vec<Latency>,
+    /// What it cost that the group grew, after those measurements.
+    pub crowd: Crowd,
+    /// The most memory that a node had until the ledger had grown.
+    pub memory_peak_mib: u64,
+    /// The cost of a record in the last stretch of growth, as a part of that at saturation before.
+    pub growth_ratio: Option<f64>,
     /// The saturation, one stretch after the other, where the ledger was to grow to a size.
     pub growth: Vec<Saturation>,
     /// The further measurements that were asked for.
     #[serde(flatten)]
     pub trials: Trials,
+}
+
+/// What it cost that the group grew.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Crowd {
+    /// Its participants from then on.
+    pub participants: u16,
+    /// Its organisations.
+    pub organisations: u16,
+    /// The enrolments that were added.
+    pub enrolments: Option<Settled>,
+    /// The positions in one call, one part after the other.
+    pub positions: Vec<Settled>,
+}
+
+/// What records cost from before the first was sent until the nodes had done all that follows from the last.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Settled {
+    /// How many they were.
+    pub records: u64,
+    /// The records of the ledger after them.
+    pub ledger_records: u64,
+    /// Processor time of all validators together for one, in microseconds.
+    pub cpu_us_per_record: f64,
+    /// How long after the last block every node had receipts for all, in milliseconds.
+    pub receipts_ms: u64,
+    /// The memory of the node that had the most then.
+    pub memory_mib: u64,
 }
 
 /// The further measurements.
@@ -67,6 +101,12 @@ pub struct Overload {
 pub struct Pages {
     /// How long it took until it answered, in milliseconds.
     pub start_ms: u64,
+    /// Its memory then.
+    pub started_mib: u64,
+    /// How long after the first calls its search knew the whole ledger, in milliseconds.
+    pub searchable_ms: u64,
+    /// The longest that one of the further calls took, in milliseconds.
+    pub slowest_ms: u64,
     /// Each page at its first call: address, bytes and milliseconds.
     pub first: Vec<(String, usize, u64)>,
     /// How many pages were called for after these.
@@ -144,6 +184,10 @@ pub struct Saturation {
     pub ledger_records: u64,
     /// The memory of the node that had the most then.
     pub memory_mib: u64,
+    /// The same at each second while records flowed, from the beginning of the warm-up on.
+    pub memory_each_second_mib: Vec<u64>,
+    /// The cost of all records of the run, with their receipts and their documents.
+    pub settled: Option<Settled>,
 }
 
 /// How long records took at a rate, from the moment they were due to be sent until they were known to be final.
@@ -157,6 +201,10 @@ pub struct Latency {
     pub p50_ms: f64,
     /// 99 of 100 records took no longer.
     pub p99_ms: f64,
+    /// The first of these two, as the strict verifications that one core makes in that time.
+    pub p50_verifications: f64,
+    /// The second.
+    pub p99_verifications: f64,
     /// No record took longer.
     pub max_ms: f64,
     /// Records that were not final in time.
@@ -171,7 +219,13 @@ impl Program {
         Self {
             version: env!("CARGO_PKG_VERSION"),
             build: if cfg!(debug_assertions) { "debug" } else { "release" },
-            target: if cfg!(target_feature = "avx2") { "a newer processor" } else { "any processor" },
+            target: if cfg!(target_feature = "avx512ifma") {
+                "a processor with AVX-512 IFMA"
+            } else if cfg!(target_feature = "avx2") {
+                "a newer processor"
+            } else {
+                "any processor"
+            },
         }
     }
 }
@@ -201,7 +255,7 @@ impl Limit {
 impl Figures {
     /// The figures as people read them.
     pub fn text(&self) -> String {
-        let Self { host, program, setting, record, limit, saturation, ratio, latency, growth, trials } = self;
+        let Self { host, program, setting, record, limit, saturation, ratio, latency, growth, trials, .. } = self;
         let validators = setting.validators;
         let facts = [
             ("machine", format!("{}, {} cores, {} MiB", host.processor, host.cores, host.memory_mib)),
@@ -246,16 +300,64 @@ impl Figures {
                 ),
             ),
             ("stages", saturation.stages()),
+            ("in all", saturation.settled.as_ref().map(Settled::text).unwrap_or_default()),
         ];
         let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
         let rows = latency.iter().map(Latency::row);
         text.push_str("latency\n");
-        text.push_str(&text::table(&["SENT/s", "FINAL/s", "p50 ms", "p99 ms", "max ms", "CPU us", "UNFINISHED"], rows));
-        if !growth.is_empty() {
-            text.push_str("growth\n");
-            text.push_str(&text::table(&["RECORDS", "FINAL/s", "CPU us", "MiB"], growth.iter().map(Saturation::row)));
+        let heading =
+            ["SENT/s", "FINAL/s", "p50 ms", "p99 ms", "max ms", "CPU us", "UNFINISHED", "p50 VERIFIED", "p99 VERIFIED"];
+        text.push_str(&text::table(&heading, rows));
+        text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
+    }
+
+    /// What a record cost as the ledger and the group grew; nothing if they were not to.
+    fn grown(&self) -> String {
+        let Crowd { participants, organisations, enrolments, positions } = &self.crowd;
+        if self.growth.is_empty() && enrolments.is_none() && positions.is_empty() {
+            return String::new();
         }
-        text + &trials.text(growth.last().unwrap_or(saturation))
+        let stretch = |it: &Saturation| Some(it.settled?.row("contributions", it.records_per_second.to_string()));
+        let enrolled = enrolments.iter().map(|it| it.row("enrolments", "-".to_owned()));
+        let stated = positions.iter().map(|it| it.row("positions", "-".to_owned()));
+        let rows = stretch(&self.saturation)
+            .into_iter()
+            .chain(enrolled)
+            .chain(stated)
+            .chain(self.growth.iter().filter_map(stretch));
+        let ratio =
+            self.growth_ratio.map(|ratio| format!("; the last record costs {ratio} of the first")).unwrap_or_default();
+        format!(
+            "growth      {participants} participants, {organisations} organisations; at most {} MiB{ratio}\n{}",
+            self.memory_peak_mib,
+            text::table(&["WHAT", "FROM", "RECORDS", "FINAL/s", "CPU us", "RECEIPTS ms", "MiB"], rows)
+        )
+    }
+}
+
+impl Settled {
+    /// Its cost as a part of another's.
+    pub fn ratio(&self, first: &Self) -> f64 {
+        (self.cpu_us_per_record / first.cpu_us_per_record.max(1.0) * 100.0).round() / 100.0
+    }
+
+    fn text(&self) -> String {
+        format!(
+            "{} us for a record with its receipt and its documents; the last receipts after {} ms",
+            self.cpu_us_per_record, self.receipts_ms
+        )
+    }
+
+    fn row(&self, what: &str, rate: String) -> Vec<String> {
+        vec![
+            what.to_owned(),
+            self.ledger_records.saturating_sub(self.records).to_string(),
+            self.ledger_records.to_string(),
+            rate,
+            self.cpu_us_per_record.to_string(),
+            self.receipts_ms.to_string(),
+            self.memory_mib.to_string(),
+        ]
     }
 }
 
@@ -268,13 +370,10 @@ impl Saturation {
         )
     }
 
-    fn row(&self) -> Vec<String> {
-        vec![
-            self.ledger_records.to_string(),
-            self.records_per_second.to_string(),
-            self.cpu_us_per_record.to_string(),
-            self.memory_mib.to_string(),
-        ]
+    /// The most memory in each sixth of the run.
+    fn memory(&self) -> String {
+        let parts = self.memory_each_second_mib.chunks(self.memory_each_second_mib.len().div_ceil(6).max(1));
+        parts.filter_map(|part| part.iter().max()).map(u64::to_string).collect::<Vec<_>>().join(", ")
     }
 }
 
@@ -285,10 +384,11 @@ impl Trials {
         if let Some(Overload { due_per_second: due, sent_per_second: sent, taken, drained_ms, after }) = &self.overload
         {
             lines.push(format!("overload    {}, with {due} due and {sent} sent\n", rate(taken.records_per_second)));
-            let memory = format!("from {} to {} MiB", usual.memory_mib, taken.memory_mib);
+            let (before, meanwhile) = (usual.memory_mib, taken.memory());
+            lines.push(format!("            {before} MiB before, then {meanwhile}\n"));
+            let Latency { p50_ms, p99_ms, .. } = after;
             lines.push(format!(
-                "            {memory}; nothing waits after {drained_ms} ms, then p50 {} ms\n",
-                after.p50_ms
+                "            nothing waits after {drained_ms} ms, then p50 {p50_ms} ms and p99 {p99_ms} ms\n"
             ));
         }
         lines.extend(
@@ -297,9 +397,21 @@ impl Trials {
                 .map(|it| format!("one dead    {}; longest gap {} ms\n", rate(it.records_per_second), it.gap_ms)),
         );
         lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
-        if let Some(Pages { start_ms, first, calls, memory_mib: (before, after) }) = &self.pages {
+        if let Some(Pages {
+            start_ms,
+            started_mib,
+            first,
+            searchable_ms,
+            calls,
+            slowest_ms,
+            memory_mib: (before, after),
+        }) = &self.pages
+        {
             lines.push(format!(
-                "pages       started in {start_ms} ms; from {before} to {after} MiB in {calls} further calls\n"
+                "pages       started in {start_ms} ms with {started_mib} MiB; its search had read all after {searchable_ms} ms\n"
+            ));
+            lines.push(format!(
+                "            from {before} to {after} MiB in {calls} further calls, the slowest in {slowest_ms} ms\n"
             ));
             let rows = first
                 .iter()
@@ -325,6 +437,8 @@ impl Latency {
             self.max_ms.to_string(),
             self.cpu_us_per_record.to_string(),
             self.unfinished.to_string(),
+            self.p50_verifications.to_string(),
+            self.p99_verifications.to_string(),
         ]
     }
 }

@@ -90,8 +90,16 @@ pub fn process_us(pid: u32) -> Result<u64, Problem> {
 
 /// The memory that a process has now, in MiB.
 pub fn process_mib(pid: u32) -> Result<u64, Problem> {
-    let kib =
-        field(&format!("/proc/{pid}/status"), "VmRSS")?.and_then(|text| text.split(' ').next()?.parse::<u64>().ok());
+    status_mib(pid, "VmRSS")
+}
+
+/// The most that it has ever had.
+pub fn process_peak_mib(pid: u32) -> Result<u64, Problem> {
+    status_mib(pid, "VmHWM")
+}
+
+fn status_mib(pid: u32, name: &str) -> Result<u64, Problem> {
+    let kib = field(&format!("/proc/{pid}/status"), name)?.and_then(|text| text.split(' ').next()?.parse::<u64>().ok());
     Ok(kib.unwrap_or_default() / 1_024)
 }
 

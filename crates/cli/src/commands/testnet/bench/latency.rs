@@ -19,7 +19,10 @@ use tokio::{
     time::{Instant, sleep_until},
 };
 
-use super::{figures::Latency, nodes::Nodes};
+use super::{
+    figures::{Latency, real},
+    nodes::Nodes,
+};
 use crate::problem::Problem;
 
 /// The most connections to one node.
@@ -37,6 +40,8 @@ pub struct LatencyRun {
     pub records: Vec<String>,
     /// How many are due in each second.
     pub rate: u64,
+    /// The signatures that one core verifies in a second.
+    pub verified: u64,
 }
 
 /// Connections to one node.
@@ -72,11 +77,14 @@ impl LatencyRun {
         let done = before.until(&nodes.mark().await?, 0);
         let mut known: Vec<Duration> = taken.iter().copied().flatten().collect();
         known.sort_unstable();
+        let verifications = |percent| (at(&known, percent) * real(self.verified) / 1_000.0).round();
         Ok(Latency {
             rate: self.rate,
             final_per_second: done.records_per_second,
             p50_ms: at(&known, 50),
             p99_ms: at(&known, 99),
+            p50_verifications: verifications(50),
+            p99_verifications: verifications(99),
             max_ms: at(&known, 100),
             unfinished: u64::try_from(taken.len().saturating_sub(known.len())).unwrap_or(u64::MAX),
             cpu_us_per_record: done.cpu_us_per_record,

@@ -6,7 +6,7 @@ use plenary_rpc::client::Client;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::{
-    figures::{Saturation, real},
+    figures::{Saturation, Settled, ms, real},
     host,
 };
 use crate::{
@@ -15,10 +15,10 @@ use crate::{
 };
 
 /// How long waiting records may take to be committed once no more are sent.
-const REST_WITHIN: Duration = Duration::from_secs(60);
+pub const REST_WITHIN: Duration = Duration::from_secs(60);
 
 /// How often the nodes are asked meanwhile.
-const LOOK_EVERY: Duration = Duration::from_millis(50);
+const LOOK_EVERY: Duration = Duration::from_millis(20);
 
 /// The validators' processes.
 pub struct Nodes {
@@ -63,6 +63,11 @@ impl Nodes {
         &self.urls
     }
 
+    /// A new connection to the first of them.
+    pub fn client(&self) -> Result<Client, Problem> {
+        Ok(Client::new(self.urls.first().ok_or(Problem::Defect("a network has no nodes"))?)?)
+    }
+
     /// How many records have been committed, and in how many blocks.
     pub async fn committed(&self) -> Result<(u64, u64), Problem> {
         let head = self.probe.head().await?;
@@ -87,6 +92,11 @@ impl Nodes {
         self.pids.iter().try_fold(0, |most, pid| Ok(host::process_mib(*pid)?.max(most)))
     }
 
+    /// The most memory that any of them has had since it started.
+    pub fn memory_peak_mib(&self) -> Result<u64, Problem> {
+        self.pids.iter().try_fold(0, |most, pid| Ok(host::process_peak_mib(*pid)?.max(most)))
+    }
+
     /// The seconds of processor time that all nodes together have counted for each stage.
     async fn stages(&self) -> Result<BTreeMap<String, f64>, Problem> {
         let mut stages = BTreeMap::new();
@@ -105,23 +115,55 @@ impl Nodes {
 
     /// Waits until no record waits any more.
     pub async fn await_rest(&self) -> Result<(), Problem> {
-        let rest = async {
+        self.await_all("commit the waiting records", async |client| Ok(client.status().await?.waiting.0 == 0)).await
+    }
+
+    /// Waits until each node can give a receipt for all that any of them has now.
+    pub async fn await_receipts(&self) -> Result<(), Problem> {
+        let mut height = 0;
+        for url in &self.urls {
+            height = height.max(Client::new(url)?.head().await?.height.0);
+        }
+        let is_cosigned = async |client: &Client| Ok(client.checkpoint().await.is_ok_and(|it| height <= it.height.0));
+        self.await_all("cosign its last block", is_cosigned).await
+    }
+
+    async fn await_all(
+        &self,
+        what: &str,
+        is_done: impl AsyncFn(&Client) -> Result<bool, Problem>,
+    ) -> Result<(), Problem> {
+        let all = async {
             for url in &self.urls {
                 let client = Client::new(url)?;
-                while client.status().await?.waiting.0 > 0 {
+                while !is_done(&client).await? {
                     sleep(LOOK_EVERY).await;
                 }
             }
             Ok(())
         };
-        let late = || {
-            Problem::not_found(
-                format!("the network did not commit the waiting records within {} s", REST_WITHIN.as_secs()),
-                "look at the nodes' logs",
-            )
-        };
-        timeout(REST_WITHIN, rest).await.map_err(|_| late())?
+        timeout(REST_WITHIN, all).await.map_err(|_| late(what))?
     }
+
+    /// Waits until all that was sent has its receipt, and `lag` after its last block; what was used since `begun`.
+    pub async fn settle(&self, begun: &Mark, lag: Duration) -> Result<Settled, Problem> {
+        self.await_rest().await?;
+        let rested = Instant::now();
+        self.await_receipts().await?;
+        let receipts_ms = ms(rested.elapsed());
+        sleep(lag.saturating_sub(rested.elapsed())).await;
+        let Saturation { records, ledger_records, cpu_us_per_record, memory_mib, .. } =
+            begun.until(&self.mark().await?, 0);
+        Ok(Settled { records, ledger_records, cpu_us_per_record, receipts_ms, memory_mib })
+    }
+}
+
+/// The problem of a network that stands still.
+pub fn late(what: &str) -> Problem {
+    Problem::not_found(
+        format!("the network did not {what} within {} s", REST_WITHIN.as_secs()),
+        "look at the nodes' logs",
+    )
 }
 
 impl Mark {
@@ -143,6 +185,8 @@ impl Mark {
             ledger_records: later.records,
             memory_mib: later.memory_mib,
             gap_ms: 0,
+            memory_each_second_mib: Vec::new(),
+            settled: None,
             records_per_second: u64::try_from(per_second).unwrap_or_default(),
             seconds: (passed.as_secs_f64() * 100.0).round() / 100.0,
             records,

@@ -20,7 +20,8 @@ use tokio::{
 
 use super::{
     figures::{Saturation, ms},
-    nodes::Nodes,
+    nodes::{Nodes, REST_WITHIN, late},
+    workload::count,
 };
 use crate::problem::Problem;
 
@@ -60,28 +61,66 @@ struct Flow {
     turned_away: AtomicU64,
 }
 
+/// The connections that send.
+type Pumps = JoinSet<Result<(), ClientError>>;
+
 impl SaturationRun {
-    /// Sends the records, and counts what is committed while they flow; gives back those that were not sent.
-    ///
-    /// `event` happens as the measurement begins.
-    pub async fn run(
-        self,
-        nodes: &Nodes,
-        event: impl AsyncFn() -> Result<(), Problem>,
-    ) -> Result<(Saturation, Vec<String>), Problem> {
-        let window = self.window;
+    /// Opens the connections; they send as many records as they are told may have been sent.
+    fn begin(self, nodes: &Nodes) -> Result<(Arc<Flow>, watch::Sender<u64>, Pumps), Problem> {
         let flow = Arc::new(Flow { saturation: self, next: AtomicUsize::new(0), turned_away: AtomicU64::new(0) });
         let (told, room) = watch::channel(0_u64);
         let mut pumps = JoinSet::new();
         for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(CONNECTIONS)) {
             pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow), room.clone()));
         }
+        Ok((flow, told, pumps))
+    }
+
+    /// Sends all of the records however long that takes, and waits until as many are committed.
+    pub async fn deliver(self, nodes: &Nodes) -> Result<(), Problem> {
+        let (all, in_flight, (before, _)) = (count(&self.records), self.in_flight, nodes.committed().await?);
+        let (flow, told, mut pumps) = self.begin(nodes)?;
+        let (mut done, mut since) = (0, Instant::now());
+        while done < all || !pumps.is_empty() {
+            if REST_WITHIN < since.elapsed() {
+                return Err(late("commit another record"));
+            }
+            // Once all is taken, the other connections are let through to their end.
+            told.send_replace(if flow.is_dry() { u64::MAX } else { done.saturating_add(in_flight) });
+            sleep(LOOK_EVERY).await;
+            while let Some(ended) = pumps.try_join_next() {
+                ended.map_err(|_| Problem::Defect("a sender was lost"))??;
+            }
+            let committed = nodes.committed().await?.0.saturating_sub(before);
+            if done < committed {
+                (done, since) = (committed, Instant::now());
+            }
+        }
+        Ok(())
+    }
+
+    /// Sends the records, and counts what is committed while they flow; gives back those that were not sent.
+    ///
+    /// `event` happens as the measurement begins. If the records run out before its end, nothing is measured.
+    pub async fn run(
+        self,
+        nodes: &Nodes,
+        event: impl AsyncFn() -> Result<(), Problem>,
+    ) -> Result<Option<(Saturation, Vec<String>)>, Problem> {
+        let (window, mut memory_each_second_mib) = (self.window, Vec::new());
+        let (flow, told, mut pumps) = self.begin(nodes)?;
         let (before, _) = nodes.committed().await?;
         let mut begun = None;
         let start = Instant::now();
         let (mut last, mut gap) = ((0, start), Duration::ZERO);
         let end = WARM_UP.saturating_add(window);
-        while start.elapsed() < end && !flow.is_dry() {
+        while start.elapsed() < end {
+            if flow.is_dry() {
+                return Ok(None);
+            }
+            if count(&memory_each_second_mib) <= start.elapsed().as_secs() {
+                memory_each_second_mib.push(nodes.memory_mib()?);
+            }
             if begun.is_none() && WARM_UP <= start.elapsed() {
                 begun = Some(nodes.mark().await?);
                 (last.1, gap) = (Instant::now(), Duration::ZERO);
@@ -104,10 +143,11 @@ impl SaturationRun {
             }
         }
         let ended = nodes.mark().await?;
-        let begun = begun.ok_or(Problem::Defect("the records ran out before anything was measured"))?;
+        let begun = begun.ok_or(Problem::Defect("the network did not answer while it was to be measured"))?;
         pumps.shutdown().await;
         let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
-        Ok((Saturation { gap_ms: ms(gap), ..begun.until(&ended, flow.turned_away.load(Ordering::Relaxed)) }, unsent))
+        let measured = begun.until(&ended, flow.turned_away.load(Ordering::Relaxed));
+        Ok(Some((Saturation { gap_ms: ms(gap), memory_each_second_mib, ..measured }, unsent)))
     }
 }
 

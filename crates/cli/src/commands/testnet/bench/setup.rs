@@ -1,16 +1,12 @@
 //! The synthetic group of the benchmark, as small as the procedure permits.
 
-use std::{path::Path, time::Duration};
+use std::path::Path;
 
-use plenary_core::{Clock, Date, Demand, Digest, Genesis, MemberKey, Moment, Name, RecordFile};
-use plenary_procedure::values::{Deadline, Words, Zone};
-use plenary_rpc::{answer::SubmissionState, client::Client};
+use plenary_core::{Clock, Date, Demand, Digest, Genesis, Moment, RecordFile, policy::quorum_of};
+use plenary_procedure::values::{Deadline, Document, Edition, Words, Zone, document::manifest};
 use serde_json::{Value, json};
 
-use super::{
-    nodes::Nodes,
-    workload::{self, Participant, Workload},
-};
+use super::workload::{MEETING, Member, registration, sign};
 use crate::{
     commands::testnet::network::{Founding, Testnet, validators},
     problem::Problem,
@@ -19,20 +15,14 @@ use crate::{
 /// The origin by which a network is known to be one for measuring.
 const ORIGIN: &str = "plenary.example/bench";
 
-/// The group's name.
-pub const GROUP: &str = "fg-bench";
-
-/// The meeting that contributions are for.
-pub const MEETING: &str = "1";
-
 /// Days until the meeting, so that every contribution is in time.
 const DAYS_AHEAD: u32 = 60;
 
 /// Days before the meeting at which contributions are due.
 const CONTRIBUTION_DAYS: u32 = 12;
 
-/// How long one record of the founding may take.
-const PATIENCE: Duration = Duration::from_secs(9);
+/// How long a call is open, in milliseconds: longer than the terms ask for.
+const CALL_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
 /// Founds the network in `home`.
 pub fn found(home: &Path, count: u8, now: Moment) -> Result<Testnet, Problem> {
@@ -59,39 +49,64 @@ pub fn reopen(home: &Path) -> Result<Testnet, Problem> {
     ))
 }
 
-/// The records that establish the group and announce the meeting, and those that enrol everybody.
-pub fn records(network: &Testnet, workload: &Workload, now: Moment) -> Result<[Vec<RecordFile>; 2], Problem> {
+/// The organisations that run a quorum of the validators, each of which has its validator's name.
+fn quorum(network: &Testnet) -> Result<Vec<Member>, Problem> {
+    network.names().iter().take(quorum_of(network.names().len())).map(|name| Member::of(network, name)).collect()
+}
+
+/// The records that give those organisations their keys.
+pub fn operators(network: &Testnet, now: Moment) -> Result<Vec<RecordFile>, Problem> {
+    let (ledger, tsb) = (Genesis::ledger(&network.genesis()?), Member::of(network, "tsb")?);
+    let register = |it: &Member| sign(ledger, now, "organization.register", &[("secretariat", &tsb)], registration(it));
+    quorum(network)?.iter().map(register).collect()
+}
+
+/// The record by which they put the newest edition of the rules in force; none while that is still being written.
+pub fn activation(network: &Testnet, now: Moment, from: Moment) -> Result<Option<RecordFile>, Problem> {
+    let Some(digest) = Edition::NEWEST.digest().filter(|digest| *digest != Edition::OPEN) else { return Ok(None) };
+    let body = json!({ "edition": Edition::NEWEST.number(), "digest": digest.to_string(), "from": from.to_string() });
+    let operators = quorum(network)?;
+    let signers: Vec<_> = operators.iter().map(|it| ("operator", it)).collect();
+    sign(Genesis::ledger(&network.genesis()?), now, "rules.activate", &signers, body).map(Some)
+}
+
+/// The records that establish the group and announce the meeting.
+pub fn founding(network: &Testnet, now: Moment) -> Result<Vec<RecordFile>, Problem> {
+    let (ledger, tsag, tsb) =
+        (Genesis::ledger(&network.genesis()?), Member::of(network, "tsag")?, Member::of(network, "tsb")?);
+    let ruleset = sign(ledger, now, "ruleset", &[("parent", &tsag)], ruleset())?;
+    let group = sign(ledger, now, "group.establish", &[("parent", &tsag)], group(ruleset.id(), now)?)?;
+    Ok(vec![ruleset, group, sign(ledger, now, "meeting.announce", &[("secretariat", &tsb)], meeting(now)?)?])
+}
+
+/// The record that appoints the chair.
+pub fn appointment(network: &Testnet, chair: &Member, now: Moment) -> Result<RecordFile, Problem> {
+    let body = json!({
+        "role": "chair", "who": chair.who.as_str(), "membership": "member", "from": now.to_string(),
+        "decision": { "by": "parent", "basis": "consensus" },
+    });
+    sign(Genesis::ledger(&network.genesis()?), now, "role.appoint", &[("parent", &Member::of(network, "tsag")?)], body)
+}
+
+/// The records that adopt a deliverable, publish its text and open a call on it.
+pub fn call(network: &Testnet, chair: &Member, deliverable: &str, now: Moment) -> Result<Vec<RecordFile>, Problem> {
     let ledger = Genesis::ledger(&network.genesis()?);
-    let parent = ("parent", &name("tsag")?, &network.person("tsag")?);
-    let secretariat = ("secretariat", &name("tsb")?, &network.person("tsb")?);
-    let sign = |signer, record_type, body| workload::sign(ledger, now, record_type, signer, body);
-    let ruleset = sign(parent, "ruleset", ruleset())?;
-    let group = sign(parent, "group.establish", group(ruleset.id(), now)?)?;
-    let enrolments = workload.participants().iter().map(|it| sign(secretariat, "participant.enroll", enrolment(it)));
-    Ok([
-        vec![ruleset, group, sign(secretariat, "meeting.announce", meeting(now)?)?],
-        enrolments.collect::<Result<_, _>>()?,
-    ])
-}
-
-/// Sends those of them that the network lacks, one after the other.
-pub async fn set(network: &Testnet, nodes: &Nodes, workload: &Workload, now: Moment) -> Result<(), Problem> {
-    let client = Client::new(nodes.urls().first().ok_or(Problem::Defect("a network has no nodes"))?)?;
-    let ([founding, enrolments], is_new) = (records(network, workload, now)?, nodes.committed().await?.0 == 0);
-    for file in founding.iter().filter(|_| is_new).chain(&enrolments) {
-        if client.submit(&file.to_string(), PATIENCE).await?.state != SubmissionState::Final {
-            return Err(Problem::Pending { id: file.id(), later: "look at the nodes' logs".to_owned() });
-        }
-    }
-    // A node that has not got the last of them yet would refuse that participant's record.
-    for (url, last) in nodes.urls().iter().zip(enrolments.last().into_iter().cycle()) {
-        Client::new(url)?.submission(last.id(), PATIENCE).await?;
-    }
-    Ok(())
-}
-
-fn name(text: &str) -> Result<Name, Problem> {
-    Name::parse(text).ok_or(Problem::Defect("an organisation has no name"))
+    let documents = json!([{ "digest": digest(deliverable), "bytes": deliverable.len(), "media_type": "text/plain" }]);
+    let text: Vec<Document> =
+        serde_json::from_value(documents.clone()).map_err(|_| Problem::Defect("a text is malformed"))?;
+    let item = json!({
+        "number": deliverable, "title": "Synthetic report", "kind": "technical-report", "editors": [chair.who.as_str()],
+        "decision": { "by": "group", "basis": "consensus" },
+    });
+    let version = json!({ "deliverable": deliverable, "version": 1, "documents": documents, "stability": "stable" });
+    let call = json!({
+        "deliverable": deliverable, "manifest": manifest(&text).to_string(), "level": "consensus", "mode": "electronic",
+        "closes": now.plus_ms(CALL_MS).to_string(),
+    });
+    [("workitem.adopt", "chair", item), ("baseline.publish", "editor", version), ("call.open", "chair", call)]
+        .into_iter()
+        .map(|(record_type, role, body)| sign(ledger, now, record_type, &[(role, chair)], body))
+        .collect()
 }
 
 fn digest(text: &str) -> String {
@@ -120,13 +135,6 @@ fn group(ruleset: Digest, now: Moment) -> Result<Value, Problem> {
         "title": "Synthetic group", "prefix": "BEN", "secretariat": "tsb", "ruleset": ruleset.to_string(),
         "zone": zone(), "decision": { "meeting": "Synthetic meeting", "from": today, "to": today },
     }))
-}
-
-fn enrolment(participant: &Participant) -> Value {
-    json!({
-        "pid": participant.pid.as_str(), "key": MemberKey::of(&participant.key).to_string(), "country": "CH",
-        "category": "non-member", "commitments": {}, "privacy_notice": digest("notice"),
-    })
 }
 
 fn meeting(now: Moment) -> Result<Value, Problem> {

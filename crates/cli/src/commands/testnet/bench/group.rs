@@ -1,0 +1,113 @@
+//! Brings the synthetic group onto a network that runs: its rules, its members, and a call that they answer.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use plenary_core::{Genesis, RecordFile};
+use plenary_rpc::{
+    answer::{Deliverable, Named, Organization, Participant, SubmissionState},
+    client::{ClientError, Part},
+    limits::PAGE_MAX,
+};
+use serde::de::DeserializeOwned;
+use tokio::time::sleep;
+
+use super::{figures::Settled, load::Load, setup};
+use crate::{client::machine::Machine, problem::Problem};
+
+/// How long one record of the founding may take.
+const PATIENCE: Duration = Duration::from_secs(9);
+
+/// The time that is allowed for an activation to become final, in milliseconds, in one try after the other.
+const ACTIVATED_WITHIN_MS: [u64; 3] = [400, 2_000, 9_000];
+
+/// In how many parts the positions are sent and measured.
+const PARTS: u64 = 5;
+
+/// Puts the newest edition of the rules in force on a new ledger, and founds the group under it.
+pub async fn found(load: &Load<'_>, machine: &Machine) -> Result<(), Problem> {
+    if setup::activation(load.network, machine.now(), machine.now())?.is_some() {
+        record(load, &setup::operators(load.network, machine.now())?).await?;
+        activate(load, machine).await?;
+    }
+    record(load, &setup::founding(load.network, machine.now())?).await
+}
+
+/// A young ledger announces an edition for as long as it has existed; a record that took too long is refused for that.
+async fn activate(load: &Load<'_>, machine: &Machine) -> Result<(), Problem> {
+    let genesis =
+        Genesis::from_line(&load.network.genesis()?).map_err(|_| Problem::Defect("a network has no genesis"))?;
+    let client = load.nodes()?.client()?;
+    for within in ACTIVATED_WITHIN_MS {
+        let latest = machine.now().plus_ms(within);
+        let from = latest.plus_ms(latest.ms_since(genesis.time));
+        let Some(file) = setup::activation(load.network, machine.now(), from)? else { break };
+        match client.submit(&file.to_string(), PATIENCE).await {
+            Ok(sent) if sent.state == SubmissionState::Final => {
+                sleep(Duration::from_millis(from.ms_since(machine.now()))).await;
+                return Ok(());
+            }
+            Ok(_) => {}
+            Err(ClientError::Refused { data, .. }) if data.reason == "short_notice" => {}
+            Err(error) => return Err(error.into()),
+        }
+    }
+    Err(Problem::not_found(
+        "the network did not take the newest edition of the rules in time",
+        "look at the nodes' logs",
+    ))
+}
+
+/// Lets the group have so many members; what it cost to enrol those that it lacked.
+pub async fn widen(load: &mut Load<'_>, participants: u16, organisations: u16) -> Result<Option<Settled>, Problem> {
+    load.workload.widen(participants, organisations)?;
+    let known = ids(load, |it: Organization| it.id).await?;
+    load.deliver(load.workload.registrations(&known)?).await?;
+    let known = ids(load, |it: Participant| it.id).await?;
+    load.deliver(load.workload.enrolments(&known)?).await
+}
+
+/// Opens a call on a new deliverable, and gives that one's number: only who is there by then has a say in it.
+pub async fn ask(load: &Load<'_>, machine: &Machine) -> Result<String, Problem> {
+    let (chair, earlier) = (load.workload.chair()?, ids(load, |it: Deliverable| it.id).await?.len());
+    if earlier == 0 {
+        record(load, &[setup::appointment(load.network, chair, machine.now())?]).await?;
+    }
+    let deliverable = format!("D{}", earlier.saturating_add(1));
+    record(load, &setup::call(load.network, chair, &deliverable, machine.now())?).await?;
+    Ok(deliverable)
+}
+
+/// Sends so many positions in the call on a deliverable; what each part of them cost.
+pub async fn answer(load: &Load<'_>, deliverable: &str, positions: u64) -> Result<Vec<Settled>, Problem> {
+    let (share, mut parts) = (positions.div_ceil(PARTS), Vec::new());
+    for first in (0..PARTS).map(|part| part.saturating_mul(share)) {
+        let numbers = first..positions.min(first.saturating_add(share));
+        parts.extend(load.deliver(load.workload.positions(&format!("{deliverable}-C1"), numbers)?).await?);
+    }
+    Ok(parts)
+}
+
+/// Sends records that build on each other, one after the other, and waits until all nodes have them.
+async fn record(load: &Load<'_>, files: &[RecordFile]) -> Result<(), Problem> {
+    let nodes = load.nodes()?;
+    let client = nodes.client()?;
+    for file in files {
+        if client.submit(&file.to_string(), PATIENCE).await?.state != SubmissionState::Final {
+            return Err(Problem::Pending { id: file.id(), later: "look at the nodes' logs".to_owned() });
+        }
+    }
+    nodes.await_receipts().await
+}
+
+/// The ids of all that there are of a kind.
+async fn ids<T: Named + DeserializeOwned>(load: &Load<'_>, id: fn(T) -> String) -> Result<BTreeSet<String>, Problem> {
+    let (client, mut ids, mut cursor) = (load.nodes()?.client()?, BTreeSet::new(), None);
+    loop {
+        let page = client.nouns(None, &Part { limit: Some(PAGE_MAX), cursor }).await?;
+        ids.extend(page.items.into_iter().map(id));
+        cursor = page.next_cursor;
+        if cursor.is_none() {
+            return Ok(ids);
+        }
+    }
+}
