@@ -4,11 +4,21 @@
 use std::collections::BTreeSet;
 
 use criterion::{BatchSize, Criterion, Throughput};
-use plenary_cli::commands::testnet::bench::{setup, workload::Workload};
+use plenary_cli::commands::testnet::{
+    bench::{
+        setup,
+        workload::{Member, Workload, registration, sign},
+    },
+    network::Testnet,
+};
 use plenary_core::{Block, Moment, RecordFile, VerifiedRecord};
 use plenary_node::clock;
-use plenary_procedure::execute::{self, Delta, Ledger};
+use plenary_procedure::{
+    execute::{self, Delta, Ledger},
+    values::{Edition, Text},
+};
 use plenary_store::Store;
+use serde_json::json;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -34,17 +44,25 @@ fn propose_at(time: Moment, store: &Store, records: &[VerifiedRecord]) -> (Block
     proposal.block.unwrap()
 }
 
+/// The records that put the newest edition of the rules in force.
+fn activation(network: &Testnet, ledger: &Ledger, now: Moment) -> Vec<RecordFile> {
+    let member = |name: &str| Member::of(network, name).unwrap();
+    let (tsb, operators) = (member("tsb"), Vec::from_iter(network.names().iter().map(|name| member(name))));
+    let register = |it| sign(ledger.id(), now, "organization.register", &[("secretariat", &tsb)], registration(it));
+    let (edition, digest) = (Edition::NEWEST.number(), Edition::NEWEST.digest().map(Text));
+    let body = json!({ "edition": edition, "digest": digest, "from": Text(now.plus_ms(AHEAD_MS)) });
+    let signers = Vec::from_iter(operators.iter().map(|it| ("operator", it)));
+    let activate = sign(ledger.id(), now, "rules.activate", &signers, body);
+    operators.iter().map(register).chain([activate]).map(Result::unwrap).collect()
+}
+
 fn main() {
     let (folder, now) = (tempfile::tempdir().unwrap(), clock::now());
     let network = setup::found(folder.path(), 4, now).unwrap();
     let ledger = Ledger::found(&network.genesis().unwrap()).unwrap();
     let store = Store::create(&folder.path().join("data"), &ledger, &execute::genesis(&ledger).unwrap()).unwrap();
     let commit = |(block, delta): (Block, Delta)| store.commit(&block, &[], &delta).unwrap();
-    let from = now.plus_ms(AHEAD_MS);
-    if let Some(activation) = setup::activation(&network, now, from).unwrap() {
-        let records = [setup::operators(&network, now).unwrap(), vec![activation]].concat();
-        commit(propose_at(now.plus_ms(1), &store, &verify(records)));
-    }
+    commit(propose_at(now.plus_ms(1), &store, &verify(activation(&network, &ledger, now))));
     let propose = |store, records: &[VerifiedRecord]| propose_at(clock::now().plus_ms(AHEAD_MS), store, records);
     let mut workload = Workload::new(&network, (now, 0)).unwrap();
     workload.widen(64, 0).unwrap();

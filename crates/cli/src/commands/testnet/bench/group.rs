@@ -2,59 +2,27 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use plenary_core::{Genesis, RecordFile};
+use plenary_core::RecordFile;
 use plenary_rpc::{
     answer::{Deliverable, Named, Organization, Participant, SubmissionState},
-    client::{ClientError, Part},
+    client::Part,
     limits::PAGE_MAX,
 };
 use serde::de::DeserializeOwned;
-use tokio::time::sleep;
 
 use super::{figures::Settled, load::Load, setup};
-use crate::{client::machine::Machine, problem::Problem};
+use crate::{client::machine::Machine, commands::testnet::edition, problem::Problem};
 
 /// How long one record of the founding may take.
 const PATIENCE: Duration = Duration::from_secs(9);
-
-/// The time that is allowed for an activation to become final, in milliseconds, in one try after the other.
-const ACTIVATED_WITHIN_MS: [u64; 3] = [400, 2_000, 9_000];
 
 /// In how many parts the positions are sent and measured.
 const PARTS: u64 = 5;
 
 /// Puts the newest edition of the rules in force on a new ledger, and founds the group under it.
 pub async fn found(load: &Load<'_>, machine: &Machine) -> Result<(), Problem> {
-    if setup::activation(load.network, machine.now(), machine.now())?.is_some() {
-        record(load, &setup::operators(load.network, machine.now())?).await?;
-        activate(load, machine).await?;
-    }
+    edition::activate(load.network).await?;
     record(load, &setup::founding(load.network, machine.now())?).await
-}
-
-/// A young ledger announces an edition for as long as it has existed; a record that took too long is refused for that.
-async fn activate(load: &Load<'_>, machine: &Machine) -> Result<(), Problem> {
-    let genesis =
-        Genesis::from_line(&load.network.genesis()?).map_err(|_| Problem::Defect("a network has no genesis"))?;
-    let client = load.nodes()?.client()?;
-    for within in ACTIVATED_WITHIN_MS {
-        let latest = machine.now().plus_ms(within);
-        let from = latest.plus_ms(latest.ms_since(genesis.time));
-        let Some(file) = setup::activation(load.network, machine.now(), from)? else { break };
-        match client.submit(&file.to_string(), PATIENCE).await {
-            Ok(sent) if sent.state == SubmissionState::Final => {
-                sleep(Duration::from_millis(from.ms_since(machine.now()))).await;
-                return Ok(());
-            }
-            Ok(_) => {}
-            Err(ClientError::Refused { data, .. }) if data.reason == "short_notice" => {}
-            Err(error) => return Err(error.into()),
-        }
-    }
-    Err(Problem::not_found(
-        "the network did not take the newest edition of the rules in time",
-        "look at the nodes' logs",
-    ))
 }
 
 /// Lets the group have so many members; what it cost to enrol those that it lacked.

@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-use plenary_core::{Clock, Date, Demand, Digest, Genesis, Moment, RecordFile, policy::quorum_of};
-use plenary_procedure::values::{Deadline, Document, Edition, Words, Zone, document::manifest};
+use plenary_core::{Clock, Date, Demand, Digest, Genesis, Moment, RecordFile};
+use plenary_procedure::values::{Deadline, Document, Words, Zone, document::manifest};
 use serde_json::{Value, json};
 
-use super::workload::{MEETING, Member, registration, sign};
+use super::workload::{MEETING, Member, sign};
 use crate::{
     commands::testnet::network::{Founding, Testnet, validators},
     problem::Problem,
@@ -47,27 +47,6 @@ pub fn reopen(home: &Path) -> Result<Testnet, Problem> {
         format!("the network in {} is not that of a benchmark", home.display()),
         "name a new folder, and leave out --kept",
     ))
-}
-
-/// The organisations that run a quorum of the validators, each of which has its validator's name.
-fn quorum(network: &Testnet) -> Result<Vec<Member>, Problem> {
-    network.names().iter().take(quorum_of(network.names().len())).map(|name| Member::of(network, name)).collect()
-}
-
-/// The records that give those organisations their keys.
-pub fn operators(network: &Testnet, now: Moment) -> Result<Vec<RecordFile>, Problem> {
-    let (ledger, tsb) = (Genesis::ledger(&network.genesis()?), Member::of(network, "tsb")?);
-    let register = |it: &Member| sign(ledger, now, "organization.register", &[("secretariat", &tsb)], registration(it));
-    quorum(network)?.iter().map(register).collect()
-}
-
-/// The record by which they put the newest edition of the rules in force; none while that is still being written.
-pub fn activation(network: &Testnet, now: Moment, from: Moment) -> Result<Option<RecordFile>, Problem> {
-    let Some(digest) = Edition::NEWEST.digest().filter(|digest| *digest != Edition::OPEN) else { return Ok(None) };
-    let body = json!({ "edition": Edition::NEWEST.number(), "digest": digest.to_string(), "from": from.to_string() });
-    let operators = quorum(network)?;
-    let signers: Vec<_> = operators.iter().map(|it| ("operator", it)).collect();
-    sign(Genesis::ledger(&network.genesis()?), now, "rules.activate", &signers, body).map(Some)
 }
 
 /// The records that establish the group and announce the meeting.
