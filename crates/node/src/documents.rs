@@ -17,11 +17,11 @@ use std::{
 
 use plenary_core::{
     hash::Digest,
-    record::{Name, Record, RecordFile, line_of, type_of},
+    record::{Name, Record, RecordFile, line_of},
     time::Moment,
 };
 use plenary_net::PeerName;
-use plenary_procedure::{record::RecordType, state::contribution::Visibility};
+use plenary_procedure::state::contribution::Visibility;
 use plenary_rpc::{
     documents::readable::{Readable, are_lists_apart},
     pending::PendingRecords,
@@ -159,13 +159,7 @@ impl Documents {
     ///
     /// There may be no such validator: then the list stays at the node that the secretariat sends it to.
     pub(crate) fn kept_by_others(&self, ledger: &dyn LedgerView, digest: &Digest, named: &[u64]) -> Option<Vec<Name>> {
-        // Every missing document passes here, and few records are worth reading.
-        let may_name_people = |index: &u64| {
-            let entry = ledger.entry(*index).ok().flatten().unwrap_or_default();
-            let record_type = type_of(&entry).and_then(RecordType::parse);
-            record_type.is_some_and(|it| it.about().is_restricted || it == RecordType::DOCUMENT_REDACT)
-        };
-        if !named.iter().any(may_name_people) || !are_lists_apart(ledger).ok()? {
+        if !are_lists_apart(ledger).ok()? {
             return None;
         }
         let keepers = Readable::find(ledger, digest, named, self.default_readers).ok()??.keepers(ledger).ok()??;

@@ -56,6 +56,8 @@ pub struct ChainLink {
 pub struct Mention {
     /// The document.
     pub digest: Digest,
+    /// Whether the entry is of a type whose documents may name people, so that not every node keeps them.
+    pub may_name_people: bool,
     /// The entry's index in the log.
     pub index: u64,
     /// What becomes of the document by it.

@@ -111,7 +111,7 @@ impl Column {
             Self::States       => text(   "states",        "subject",               "encoded state",            "what the rules know of a subject, as of the head"),
             Self::Records      => digests("records",       "record id (32)",        "log index",                "a record is taken once, and found by its id"),
             Self::Chains       => digests("chains",        "slot, last position",   "up to 128 log indexes",    "the entries about a subject, in runs"),
-            Self::Documents    => digests("documents",     "digest (32), index",    "size; none: erased",       "the entries that name a document, or by which it was erased"),
+            Self::Documents    => digests("documents",     "digest (32), index",    "flag, size; none: erased", "the entries that name a document, or by which it was erased"),
             Self::Checkpoints  => text(   "checkpoints",   "log size",              "checkpoint",               "heads with the signatures of a quorum"),
             Self::Evidence     => text(   "evidence",      "height, digest (32)",   "bytes of the consensus",   "validators that signed two things"),
         }

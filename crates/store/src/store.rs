@@ -1,6 +1,7 @@
 //! The ledger on disk: founding, opening, committing.
 
 use std::{
+    collections::BTreeMap,
     path::Path,
     sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock},
 };
@@ -199,9 +200,12 @@ impl Store {
     pub fn put_mentions(&self, read: u64, mentions: &[Mention]) -> Result<(), Error> {
         let change = |mention: &Mention| {
             let key = Key::document(&mention.digest, mention.index);
-            Change::new(key, value::write_fate(mention.fate))
+            Change::new(key, value::write_mention(mention))
         };
-        let mut changes: Vec<Change<'_>> = mentions.iter().map(change).collect();
+        // In the order of their keys they are put in faster.
+        let in_order: BTreeMap<_, _> =
+            mentions.iter().map(|mention| ((mention.digest, mention.index), mention)).collect();
+        let mut changes: Vec<Change<'_>> = in_order.into_values().map(change).collect();
         changes.push(Change::new(Key::documents_read(), read.to_be_bytes().to_vec()));
         let writer = self.writer();
         self.database.write(&changes, Durability::Later)?;

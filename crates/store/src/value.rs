@@ -19,7 +19,7 @@ use plenary_procedure::{
 
 use crate::{
     error::{Error, Fault},
-    page::Fate,
+    page::{Fate, Mention},
     schema::Key,
 };
 
@@ -64,15 +64,18 @@ pub(crate) fn read_subject(value: &[u8]) -> Option<Subject> {
     str::from_utf8(value).ok().and_then(Subject::parse)
 }
 
-pub(crate) fn write_fate(fate: Fate) -> Vec<u8> {
-    match fate {
-        Fate::Named { bytes } => bytes.to_be_bytes().to_vec(),
-        Fate::Erased => Vec::new(),
+pub(crate) fn write_mention(mention: &Mention) -> Vec<u8> {
+    let flag = [u8::from(mention.may_name_people)];
+    match mention.fate {
+        Fate::Named { bytes } => [flag.as_slice(), &bytes.to_be_bytes()].concat(),
+        Fate::Erased => flag.to_vec(),
     }
 }
 
-pub(crate) fn read_fate(value: &[u8]) -> Option<Fate> {
-    if value.is_empty() { Some(Fate::Erased) } else { read_number(value).map(|bytes| Fate::Named { bytes }) }
+pub(crate) fn read_mention((digest, index): (Digest, u64), value: &[u8]) -> Option<Mention> {
+    let (flag, size) = value.split_first()?;
+    let fate = if size.is_empty() { Fate::Erased } else { Fate::Named { bytes: read_number(size)? } };
+    Some(Mention { digest, may_name_people: *flag != 0, index, fate })
 }
 
 pub(crate) fn write_slot(slot: &Slot) -> Vec<u8> {

@@ -355,10 +355,9 @@ fn bytes(value: &[u8]) -> Option<Vec<u8>> {
     Some(value.to_vec())
 }
 
-fn mention((key, fate): (Key, Vec<u8>)) -> Result<Option<Mention>, Error> {
-    let Some((digest, index)) = key.mention() else { return Ok(None) };
-    let fate = value::read_fate(&fate).ok_or_else(|| Error::corrupt(&key, Fault::Malformed))?;
-    Ok(Some(Mention { digest, index, fate }))
+fn mention((key, value): (Key, Vec<u8>)) -> Result<Option<Mention>, Error> {
+    let read = |about| value::read_mention(about, &value).ok_or_else(|| Error::corrupt(&key, Fault::Malformed));
+    key.mention().map(read).transpose()
 }
 
 fn checkpoint((key, text): (Key, Vec<u8>)) -> Result<Checkpoint, Error> {

@@ -271,12 +271,15 @@ impl DocumentMaintenance {
         let mentions = view.mentions(&digest, MENTIONS_MAX).map_err(unreadable)?;
         let erasure = Erasure::find(view, &mentions).map_err(unreadable)?;
         let named: Vec<u64> = mentions.iter().map(|mention| mention.index).collect();
+        // To find that out, records are read; few are worth it.
+        let is_kept_by_others = || {
+            mentions.iter().any(|mention| mention.may_name_people)
+                && self.documents.kept_by_others(&*self.ledger, &digest, &named).is_some()
+        };
         let availability = match (&erasure, self.documents.shelf.size(&digest)) {
             (Some(_), _) => Availability::Erased,
             (None, Some(_)) => Availability::Held,
-            (None, None) if self.documents.kept_by_others(&*self.ledger, &digest, &named).is_some() => {
-                Availability::Elsewhere
-            }
+            (None, None) if is_kept_by_others() => Availability::Elsewhere,
             (None, None) => Availability::Missing,
         };
         let is_final = |erasure: &Erasure<'_>| erasure.destroyed_from <= view.head().time;

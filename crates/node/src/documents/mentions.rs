@@ -103,13 +103,19 @@ pub(crate) fn of_entry(view: &View<'_>, index: u64, entry: &[u8]) -> Result<Vec<
     if named.is_empty() {
         return Ok(Vec::new());
     }
-    let is_redaction = type_of(line) == Some(RecordType::DOCUMENT_REDACT.as_str());
+    let record_type = type_of(line).and_then(RecordType::parse);
+    let is_redaction = record_type == Some(RecordType::DOCUMENT_REDACT);
+    let may_name_people = is_redaction || record_type.is_some_and(|it| it.about().is_restricted);
     let redaction = if is_redaction { AcceptedRecord::read(entry) } else { None };
     let erased = redaction.map(|redaction| redacted(view, &redaction)).transpose()?.unwrap_or_default();
     let gone = erased.into_iter().filter(|digest| !named.contains_key(digest));
-    let gone = gone.map(|digest| Mention { digest, index, fate: Fate::Erased });
-    let kept =
-        named.iter().map(|(digest, bytes)| Mention { digest: *digest, index, fate: Fate::Named { bytes: *bytes } });
+    let gone = gone.map(|digest| Mention { digest, may_name_people, index, fate: Fate::Erased });
+    let kept = named.iter().map(|(digest, bytes)| Mention {
+        digest: *digest,
+        may_name_people,
+        index,
+        fate: Fate::Named { bytes: *bytes },
+    });
     Ok(kept.chain(gone).collect())
 }
 

@@ -134,6 +134,10 @@ impl BlockSync {
         match Answer::decode(bytes) {
             Ok(blocks) => {
                 self.answered = Some((peer, tip));
+                // The next answer travels while this one is worked off.
+                if let Some((last, _)) = blocks.last().filter(|(last, _)| tip < last.header.height) {
+                    self.ask_after(last.header.height);
+                }
                 self.fetched = blocks.into();
                 Ok(self.next_fetched(tip))
             }
@@ -171,18 +175,22 @@ impl BlockSync {
 
     /// Asks a peer for the blocks that this node has not got, if there are any.
     fn fetch(&mut self) {
-        let tip = self.shared.store.head().height;
-        let is_busy = self.asked.is_some() || !self.fetched.is_empty() || self.shared.status.is_disk_full();
-        if is_busy || self.search.target.is_none_or(|target| target <= tip) {
-            return self.note_target();
+        if self.fetched.is_empty() {
+            self.ask_after(self.shared.store.head().height);
         }
-        let (Some(from), Some(peer)) = (tip.next(), self.search.choose(&self.connected)) else {
-            return self.note_target();
-        };
+        self.note_target();
+    }
+
+    /// Asks a peer for the blocks after `height`, unless there are none or a question is under way.
+    fn ask_after(&mut self, height: Height) {
+        let is_busy = self.asked.is_some() || self.shared.status.is_disk_full();
+        if is_busy || self.search.target.is_none_or(|target| target <= height) {
+            return;
+        }
+        let (Some(from), Some(peer)) = (height.next(), self.search.choose(&self.connected)) else { return };
         let asked =
             Request { from }.encode().ok().and_then(|bytes| self.net.request(peer, RequestKind::Blocks, bytes).ok());
         self.asked = asked.map(|id| (id, peer));
-        self.note_target();
     }
 
     /// Writes down how far the others are, if this node is more than the last block behind.

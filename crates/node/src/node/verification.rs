@@ -28,7 +28,7 @@ const WORKERS_MAX: usize = 8;
 const QUEUE: usize = 1_024;
 
 /// The files that are worth waking a worker for, and another one.
-const FIRST_WORKER: usize = 4;
+const FIRST_WORKER: usize = 16;
 const FURTHER_WORKER: usize = 128;
 
 type Verified = Result<VerifiedRecord, RecordError>;

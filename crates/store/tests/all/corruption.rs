@@ -30,7 +30,7 @@ pub(crate) fn ledger_with_everything(path: &Path) {
     let store = found(path);
     commit_many(&store, 5);
     store.put_checkpoint(&store.head().log, b"checkpoint").unwrap();
-    let mention = |index, fate| Mention { digest: Digest::of(b"a document"), index, fate };
+    let mention = |index, fate| Mention { digest: Digest::of(b"a document"), may_name_people: false, index, fate };
     store.put_mentions(9, &[mention(2, Fate::Named { bytes: 5 }), mention(4, Fate::Erased)]).unwrap();
     store.put_evidence(&Evidence { height: store.head().height, bytes: b"evidence".to_vec() }).unwrap();
 }

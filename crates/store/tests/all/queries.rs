@@ -188,7 +188,7 @@ fn documents_are_found_by_their_digests() {
     let directory = tempdir().unwrap();
     let store = found(&directory.path().join("ledger"));
     let digest = |first: u8| Digest::from_bytes([first; 32]);
-    let mention = |first, index, fate| Mention { digest: digest(first), index, fate };
+    let mention = |first, index, fate| Mention { digest: digest(first), may_name_people: index % 2 == 0, index, fate };
     assert_eq!(store.view().unwrap().mentions_read(), Ok(0));
     // The last one comes after the key that says how far the log was read.
     let mentions = [

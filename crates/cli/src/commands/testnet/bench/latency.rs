@@ -6,6 +6,7 @@
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
+    thread,
     time::Duration,
 };
 
@@ -15,7 +16,7 @@ use plenary_rpc::{
 };
 use tokio::{
     sync::Semaphore,
-    task::JoinSet,
+    task::{JoinSet, spawn_blocking},
     time::{Instant, sleep_until},
 };
 
@@ -33,6 +34,9 @@ const ASK: Duration = Duration::from_secs(9);
 
 /// How often it is asked.
 const ASKED_MAX: u32 = 3;
+
+/// Up to this rate, a thread waits for each record's moment.
+const PUNCTUAL_RATE_MAX: u64 = 250;
 
 /// Records to be sent at a steady rate.
 pub struct LatencyRun {
@@ -65,7 +69,11 @@ impl LatencyRun {
         for ((number, record), pool) in (0_u64..).zip(self.records).zip(pools.iter().cycle()) {
             let ns = number.saturating_mul(1_000_000_000).checked_div(self.rate).unwrap_or_default();
             let due = begun.checked_add(Duration::from_nanos(ns)).unwrap_or(begun);
-            sleep_until(due).await;
+            if self.rate <= PUNCTUAL_RATE_MAX {
+                punctually(due).await?
+            } else {
+                sleep_until(due).await
+            }
             sendings.spawn(Arc::clone(pool).send(record, due));
             while let Some(ended) = sendings.try_join_next() {
                 taken.push(ended.map_err(|_| Problem::Defect("a sender was lost"))??);
@@ -107,6 +115,16 @@ impl Pool {
         drop(place);
         Ok(is_final.then_some(taken))
     }
+}
+
+/// Waits until `due`. The runtime's timers are late by a millisecond or two, which would count as the network's.
+async fn punctually(due: Instant) -> Result<(), Problem> {
+    let wait = move || {
+        while let Some(rest) = due.checked_duration_since(Instant::now()) {
+            thread::park_timeout(rest);
+        }
+    };
+    spawn_blocking(wait).await.map_err(|_| Problem::Defect("a sender was lost"))
 }
 
 /// Whether the record became final while it was waited for.
