@@ -6,7 +6,6 @@ use plenary_core::{Name, Subject};
 
 use crate::{
     act::{Act, Stop},
-    patent::disclosure,
     record::RecordRefusal,
     state::{DisclosureRegister, GeneralDeclaration},
     values::{Edition, Number, Text},
@@ -57,7 +56,7 @@ fn check_no_other(
         held = act.load::<GeneralDeclaration>(&subject_of(act, holder)?)?.and_then(|general| general.number);
     }
     match held.filter(|held| Some(&held.0) != own) {
-        Some(other) => Err(RecordRefusal::AlreadyRecorded(disclosure::subject(act, &other.0)?).into()),
+        Some(other) => Err(RecordRefusal::AlreadyRecorded(act.subject(&format!("ipr/{other}"))?).into()),
         None => Ok(()),
     }
 }
