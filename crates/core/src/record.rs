@@ -85,7 +85,7 @@ pub enum RecordError {
 ///
 /// One to forty letters, digits and `-`, beginning and ending with a letter or digit.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Name(String);
+pub struct Name(Arc<str>);
 
 impl Name {
     /// The longest name, in bytes.
@@ -98,7 +98,7 @@ impl Name {
             && text.bytes().all(|byte| plain(byte) || byte == b'-')
             && text.bytes().next().is_some_and(plain)
             && text.bytes().next_back().is_some_and(plain);
-        is_name.then(|| Self(text.to_owned()))
+        is_name.then(|| Self(text.into()))
     }
 
     /// The name.

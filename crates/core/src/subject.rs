@@ -1,6 +1,6 @@
 //! Subjects: what records are about, and the chain and slot that each one has.
 
-use std::fmt;
+use std::{fmt, sync::Arc};
 
 use crate::{hash::Digest, json::INTEGER_END, note};
 
@@ -9,7 +9,7 @@ use crate::{hash::Digest, json::INTEGER_END, note};
 /// One to six parts of letters, digits, `.` and `-`, separated by `/`, in 128
 /// bytes at most.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Subject(String);
+pub struct Subject(Arc<str>);
 
 impl Subject {
     /// The longest name, in bytes.
@@ -26,7 +26,7 @@ impl Subject {
         let is_subject = text.len() <= Self::BYTES_MAX
             && parts.by_ref().take(Self::PARTS_MAX).all(is_part)
             && parts.next().is_none();
-        is_subject.then(|| Self(text.to_owned()))
+        is_subject.then(|| Self(text.into()))
     }
 
     /// The name.

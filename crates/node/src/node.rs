@@ -356,6 +356,7 @@ impl Node {
     fn on_wake(&mut self) -> Result<(), NodeError> {
         let now = clock::now();
         if self.timers.take_replica(now) {
+            self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
             self.inputs.push_back(Input::Wake);
         }
         self.checkpoints.cosign_if_due(&mut self.signer, now)?;

@@ -43,8 +43,9 @@ use crate::{
 const SUBMIT_QUEUE: usize = 4_096;
 
 /// While so many records wait, a member's is held up for a moment. To slow senders down costs nothing; to turn their
-/// records away costs as much as to verify them. It is less than other nodes keep, who thus have what a block names.
-const CROWDED: usize = 8_192;
+/// records away costs as much as to verify them. It is enough for the next two blocks, and less than other nodes keep,
+/// who thus have what a block names.
+const CROWDED: usize = 3_072;
 const HELD_UP_MAX: Duration = Duration::from_millis(500);
 
 /// A record that was sent in, and where to say what became of it.

@@ -182,6 +182,11 @@ pub trait Base {
     /// What is known of a subject.
     fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Self::Error>;
 
+    /// The same without a copy, from a ledger that keeps states decoded.
+    fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Self::Error> {
+        Ok(self.state(subject)?.map(Arc::new))
+    }
+
     /// A subject's slot, if it has appeared.
     fn slot(&self, subject: &Subject) -> Result<Option<Slot>, Self::Error>;
 

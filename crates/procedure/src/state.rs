@@ -1,6 +1,6 @@
 //! What the ledger knows about each subject.
 
-use plenary_core::{CodecError, codec};
+use plenary_core::{CodecError, Name, codec};
 use serde::{Deserialize, Serialize};
 
 pub mod annex;
@@ -217,6 +217,12 @@ impl SubjectState {
 
     /// Whether a store can keep the state and read it again.
     pub(crate) fn is_storable(&self) -> bool {
+        // Every contribution changes this one, whose size can be counted: a name, its length and a number for each source.
+        if let Self::Contributions(register) = self
+            && register.sources.len() < STATE_BYTES_MAX / (Name::BYTES_MAX + 16)
+        {
+            return true;
+        }
         codec::reads_back::<STATE_BYTES_MAX, Self>(self)
     }
 

@@ -5,7 +5,7 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use plenary_core::{BlockId, Subject};
@@ -14,15 +14,12 @@ use plenary_procedure::{execute::Delta, state::SubjectState};
 /// What the states that have come in may weigh before all are forgotten: enough for 10,000 participants.
 const BYTES_MAX: usize = 12 << 20;
 
-/// What a subject weighs beside its encoded state.
-const ENTRY_BYTES: usize = Subject::BYTES_MAX + size_of::<SubjectState>();
-
 pub(crate) struct StateCache(Mutex<States>);
 
 struct States {
     /// The block after which they are so.
     after: BlockId,
-    known: BTreeMap<Subject, Option<SubjectState>>,
+    known: BTreeMap<Subject, Option<Arc<SubjectState>>>,
     bytes: usize,
 }
 
@@ -35,8 +32,8 @@ impl StateCache {
     pub(crate) fn get<E>(
         &self,
         (block, subject): (BlockId, &Subject),
-        read: impl FnOnce() -> Result<Option<(SubjectState, usize)>, E>,
-    ) -> Result<Option<SubjectState>, E> {
+        read: impl FnOnce() -> Result<Option<(Arc<SubjectState>, usize)>, E>,
+    ) -> Result<Option<Arc<SubjectState>>, E> {
         let current = || Some(self.lock()).filter(|states| states.after == block);
         if let Some(known) = current().and_then(|states| states.known.get(subject).cloned()) {
             return Ok(known);
@@ -47,7 +44,8 @@ impl StateCache {
             if BYTES_MAX < states.bytes {
                 (states.known, states.bytes) = (BTreeMap::new(), 0);
             }
-            states.bytes = states.bytes.saturating_add(bytes.unwrap_or(0)).saturating_add(ENTRY_BYTES);
+            let weight = bytes.map_or(0, |bytes| bytes.saturating_add(size_of::<SubjectState>()));
+            states.bytes = states.bytes.saturating_add(weight).saturating_add(Subject::BYTES_MAX);
             states.known.insert(subject.clone(), state.clone());
         }
         Ok(state)

@@ -243,7 +243,7 @@ impl Reader<'_> {
         mode: IteratorMode<'_>,
     ) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>>, Error> {
         self.database.check_usable()?;
-        let steps = self.snapshot.iterator_cf(self.database.column(column)?, mode);
+        let steps = self.snapshot.iterator_cf_opt(self.database.column(column)?, settings::walk(column), mode);
         Ok(steps.map(move |step| {
             let (key, stored) = step.map_err(|error| self.read_error(&Key::found(column, &[]), &error))?;
             let key = Key::found(column, &key);

@@ -2,7 +2,7 @@
 
 use rocksdb::{
     BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode, LruCacheOptions, Options,
-    WriteOptions,
+    ReadOptions, WriteOptions,
 };
 
 use crate::schema::{Column, Content};
@@ -10,7 +10,7 @@ use crate::schema::{Column, Content};
 /// Blocks, indexes and filters in memory, in bytes.
 ///
 /// The filters of ten million records take some 40 MB; the rest is for data.
-const BLOCK_CACHE_BYTES: usize = 96 << 20;
+const BLOCK_CACHE_BYTES: usize = 56 << 20;
 
 /// The cache has two to the power of this many parts. A file's filter or index must fit into one, or it is read anew
 /// for every key.
@@ -21,7 +21,7 @@ const READING_CACHE_BYTES: usize = 8 << 20;
 
 /// What all columns together hold in memory before they write it out, in bytes.
 ///
-/// With the cache this leaves half of 300 MB to the rest of the node.
+/// With the cache this leaves more than two thirds of 400 MB to the rest of the node.
 const WRITE_BUFFERS_BYTES: usize = 48 << 20;
 
 /// What one column holds in memory before it writes it out, in bytes.
@@ -118,6 +118,13 @@ fn settings(column: Column, cache: &Cache) -> Options {
         options.set_memtable_whole_key_filtering(true);
         options.set_memtable_prefix_bloom_ratio(BUFFER_FILTER_SHARE);
     }
+    options
+}
+
+/// How a column is walked. Who walks the log reads each entry once, and would push out of the cache what blocks need.
+pub(crate) fn walk(column: Column) -> ReadOptions {
+    let mut options = ReadOptions::default();
+    options.fill_cache(column != Column::Entries);
     options
 }
 

@@ -1,6 +1,6 @@
 //! The ledger as it was at one moment, for queries and for executing blocks.
 
-use std::ops::Range;
+use std::{ops::Range, sync::Arc};
 
 use plenary_core::{Block, Digest, Header, Height, RecordEntry, Seal, Subject, TreeHead, TreeNodes, merkle};
 use plenary_procedure::{
@@ -321,8 +321,13 @@ impl Base for View<'_> {
     }
 
     fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Error> {
+        Ok(self.shared_state(subject)?.map(Arc::unwrap_or_clone))
+    }
+
+    fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Error> {
         self.reader.check_usable()?;
-        let read = || self.reader.get(&Key::state(subject), |bytes| Some((value::read_state(bytes)?, bytes.len())));
+        let read =
+            || self.reader.get(&Key::state(subject), |bytes| Some((Arc::new(value::read_state(bytes)?), bytes.len())));
         match self.states {
             Some(states) => states.get((self.head.block, subject), read),
             None => Ok(read()?.map(|(state, _)| state)),

@@ -53,7 +53,7 @@ impl<B: Base> View for Execution<'_, B> {
         if let Some(state) = self.read.borrow().get(subject) {
             return Ok(state.clone());
         }
-        let state = self.base.state(subject)?.map(Arc::new);
+        let state = self.base.shared_state(subject)?;
         self.read.borrow_mut().insert(subject.clone(), state.clone());
         Ok(state)
     }
