@@ -22,7 +22,7 @@ impl Machine {
 #[test]
 fn a_validator_without_its_journal_follows_and_says_why() {
     let machine = Machine::new();
-    machine.must("testnet up");
+    machine.must("testnet up --bare");
     let journal = machine.node("operator-a").join("journal");
     machine.wait_for("operator-a", "READY   operator-a");
     let sound = fs::read(&journal).unwrap();
