@@ -32,7 +32,9 @@ pub(crate) struct MadeDossier {
 
 /// Makes the dossier of `subject` at a head that a quorum has cosigned since its last record; none if it has none.
 pub(crate) fn make(shared: &Shared, subject: &Subject, since: Option<u64>) -> Result<Option<MadeDossier>, ViewError> {
-    let made = shared.read_cosigned(subject, |view, checkpoint| make_at(shared, view, checkpoint, (subject, since)));
+    let made = shared
+        .cosigned
+        .read((&shared.store, subject), |view, checkpoint| make_at(shared, view, checkpoint, (subject, since)));
     made.map_err(unreadable)?.ok_or(ViewError::NotCosigned)?
 }
 

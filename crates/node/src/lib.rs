@@ -21,6 +21,8 @@ pub mod process;
 mod shared;
 mod signer;
 mod start;
+#[cfg(test)]
+mod testing;
 mod validators;
 mod vault;
 mod view;

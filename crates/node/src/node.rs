@@ -16,8 +16,6 @@ mod outlines;
 mod record_gossip;
 pub(crate) mod rejoining;
 mod sync;
-#[cfg(test)]
-mod testing;
 mod timers;
 mod verification;
 

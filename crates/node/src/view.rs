@@ -291,7 +291,7 @@ impl View for NodeView {
             let checkpoint = String::from_utf8_lossy(&checkpoint).into_owned();
             Ok(Some(SlotView { slot, path, seal, seal_path, checkpoint }))
         };
-        let proven = self.shared.read_cosigned(subject, prove).map_err(unreadable)?;
+        let proven = self.shared.cosigned.read((&self.shared.store, subject), prove).map_err(unreadable)?;
         proven.ok_or(ViewError::NotCosigned)?.map_err(unreadable)
     }
 

@@ -90,75 +90,11 @@ pub(crate) fn leaves_out<B: Base>(
 
 #[cfg(test)]
 mod tests {
-    use ed25519_dalek::SigningKey;
-    use plenary_core::{
-        Authority, Clock, Genesis, GenesisValidator, Height, MemberKey, Moment, Name, Object, Record, Signer,
-        ValidatorKey, VerifiedRecord, block::BLOCK_BYTES_MAX,
-    };
+    use plenary_core::{Height, ValidatorKey, block::BLOCK_BYTES_MAX};
     use plenary_store::Store;
 
     use super::*;
-    use crate::node::testing::peer;
-
-    fn secret(seed: u8) -> SigningKey {
-        SigningKey::from_bytes(&[seed; 32])
-    }
-
-    fn name(text: &str) -> Name {
-        Name::parse(text).unwrap()
-    }
-
-    fn moment(text: &str) -> Moment {
-        Moment::parse(text).unwrap()
-    }
-
-    fn ledger() -> Ledger {
-        let validator = |seed: u8| GenesisValidator {
-            name: name(&format!("validator-{seed}")),
-            organization: name("example"),
-            key: ValidatorKey::of(&secret(seed)),
-            peer: secret(seed).verifying_key().to_bytes(),
-        };
-        let genesis = Genesis {
-            authorities: vec![Authority {
-                who: name("example"),
-                role: name("secretariat"),
-                key: MemberKey::of(&secret(9)),
-            }],
-            clock: Clock::Wall,
-            grace_s: 600,
-            heartbeat_s: 600,
-            notice: None,
-            origin: "ledger.example".into(),
-            policy: "policy".into(),
-            time: moment("2017-05-01T00:00:00Z"),
-            validators: (1..=4).map(validator).collect(),
-        };
-        Ledger::found(&genesis.to_line().unwrap()).unwrap()
-    }
-
-    /// The registration of an organisation, which needs nothing before it.
-    fn registration(ledger: &Ledger, id: &str) -> VerifiedRecord {
-        registration_of(ledger, id, "Example")
-    }
-
-    fn registration_of(ledger: &Ledger, id: &str, title: &str) -> VerifiedRecord {
-        let signed = moment("2017-06-07T00:00:00Z");
-        let body = [("id", id), ("title", title), ("country", "CH"), ("category", "sector-member")];
-        let mut body: Object = body.into_iter().map(|(key, value)| (key.to_owned(), value.into())).collect();
-        body.insert("related".to_owned(), Vec::<String>::new().into());
-        let record = Record {
-            at: signed,
-            body,
-            expires: moment("2017-06-08T00:00:00Z"),
-            group: None,
-            ledger: ledger.id(),
-            signed,
-            signers: vec![Signer { role: name("secretariat"), who: name("example") }],
-            record_type: "organization.register".into(),
-        };
-        record.sign([&secret(9)]).unwrap().verify().unwrap()
-    }
+    use crate::testing::{ledger, moment, peer, registration, registration_of, secret};
 
     /// A block at height 20 that takes `included`, and a record that waits.
     struct Case<'a> {

@@ -257,7 +257,7 @@ impl PendingRecord {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::testing::{peer, record};
+    use crate::testing::{peer, record};
 
     fn height(height: u64) -> Height {
         Height::new(height).unwrap()

@@ -67,8 +67,8 @@ pub(crate) struct Outlines {
 
 struct Waiting {
     outline: Box<Outline>,
-    /// How many of its first records were found.
-    found: usize,
+    /// How many of its first records were found; none once all were, and did not make the block.
+    found: Option<usize>,
     since: Moment,
 }
 
@@ -92,24 +92,22 @@ impl Outlines {
     }
 
     pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>, now: Moment) {
-        self.waiting.insert(peer, Waiting { outline, found: 0, since: now });
+        self.waiting.insert(peer, Waiting { outline, found: Some(0), since: now });
     }
 
     pub(crate) fn is_waiting(&self) -> bool {
         !self.waiting.is_empty()
     }
 
-    /// The proposals whose records are all here by now, with their senders. Those before `height` are given up.
+    /// The proposals whose records are all here by now, with their senders.
+    ///
+    /// The replica has a use for those of `height` and the next; the others are given up.
     pub(crate) fn fill_in(&mut self, mempool: &Mempool, height: Height) -> Vec<(PeerName, Proposal)> {
         let mut whole = Vec::new();
         self.waiting.retain(|peer, waiting| {
-            if waiting.outline.head.height < height {
-                return false;
-            }
-            let rest = waiting.outline.records.iter().skip(waiting.found);
-            waiting.found = waiting.found.saturating_add(rest.take_while(|id| mempool.get(id).is_some()).count());
-            let proposal = (waiting.found == waiting.outline.records.len()).then(|| waiting.outline.filled_in(mempool));
-            proposal.flatten().map(|proposal| whole.push((*peer, proposal))).is_none()
+            let of = waiting.outline.head.height;
+            let is_of_use = of == height || Some(of) == height.next();
+            is_of_use && waiting.go_on(mempool).map(|proposal| whole.push((*peer, proposal))).is_none()
         });
         whole
     }
@@ -125,6 +123,16 @@ impl Outlines {
         let is_over = |since: Moment| now < since || since.plus_ms(PATIENCE_MS) <= now;
         let overdue = self.waiting.extract_if(.., |_, waiting| is_over(waiting.since));
         overdue.map(|(peer, waiting)| (peer, OutlineMessage::Want(waiting.outline.head.block))).collect()
+    }
+}
+
+impl Waiting {
+    /// Looks for the records that were missing; the proposal, if there are no more.
+    fn go_on(&mut self, mempool: &Mempool) -> Option<Proposal> {
+        let (before, records) = (self.found?, &self.outline.records);
+        let more = records.iter().skip(before).take_while(|id| mempool.get(id).is_some()).count();
+        self.found = Some(before.saturating_add(more)).filter(|found| *found < records.len());
+        self.found.is_none().then(|| self.outline.filled_in(mempool))?
     }
 }
 
@@ -150,7 +158,7 @@ mod tests {
     use plenary_core::{TreeHead, ValidatorKey, VerifiedRecord};
 
     use super::*;
-    use crate::node::testing::{peer, record};
+    use crate::testing::{peer, record};
 
     const HEIGHT: Height = Height::new(5).unwrap();
     const NOW: Moment = Moment::from_ms(1_000).unwrap();
@@ -204,6 +212,16 @@ mod tests {
         assert_eq!(outlines.take_overdue(NOW.plus_ms(PATIENCE_MS - 1)), []);
         assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), proposal(&records))]);
         assert_eq!(outlines.due(), None);
+    }
+
+    #[test]
+    fn an_outline_is_for_this_height_or_the_next() {
+        let records = records(12);
+        for (height, is_of_use) in [(3, false), (4, true), (5, true), (6, false)] {
+            let mut outlines = having(&proposal(&records));
+            let whole = outlines.fill_in(&waiting(&records), Height::new(height).unwrap());
+            assert_eq!((!whole.is_empty(), outlines.is_waiting()), (is_of_use, false), "at {height}");
+        }
     }
 
     #[test]

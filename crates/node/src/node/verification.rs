@@ -111,7 +111,7 @@ impl Verifiers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::testing::record;
+    use crate::testing::record;
 
     #[tokio::test]
     async fn a_batch_comes_to_the_same_whoever_works_on_it() {

@@ -4,9 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use plenary_core::Subject;
 use plenary_procedure::execute::Base as _;
-use plenary_store::{Error, PinnedView, View};
-
-use crate::shared::Shared;
+use plenary_store::{Error, PinnedView, Store, View};
 
 /// With so many blocks after the last checkpoint the ledger is busy, and the next one is not worth waiting for.
 const BUSY_BLOCKS: u64 = 2;
@@ -23,18 +21,16 @@ impl LastCosigned {
     fn get(&self) -> Option<Arc<PinnedView>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
-}
 
-impl Shared {
     /// Reads the ledger under a checkpoint that has all that it says about `subject` by now; none if there is none yet.
     ///
     /// `read` gets the view and the checkpoint's text.
-    pub(crate) fn read_cosigned<T>(
+    pub(crate) fn read<T>(
         &self,
-        subject: &Subject,
+        (store, subject): (&Store, &Subject),
         read: impl FnOnce(&View<'_>, Vec<u8>) -> T,
     ) -> Result<Option<T>, Error> {
-        let (last, now) = (self.cosigned.get(), self.store.view()?);
+        let (last, now) = (self.get(), store.view()?);
         if let Some(checkpoint) = now.checkpoint(now.head().log.size)? {
             return Ok(Some(read(&now, checkpoint.text)));
         }
@@ -44,5 +40,46 @@ impl Shared {
             return Ok(None);
         }
         Ok(now.checkpoint(then.head().log.size)?.map(|checkpoint| read(then, checkpoint.text)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use plenary_core::ValidatorKey;
+    use plenary_procedure::execute;
+
+    use super::*;
+    use crate::testing::{ledger, moment, registration, secret};
+
+    #[test]
+    fn a_busy_ledger_proves_under_its_last_checkpoint_what_has_not_changed_since() {
+        let (ledger, folder, last) = (ledger(), tempfile::tempdir().unwrap(), LastCosigned::default());
+        let store = Store::create(&folder.path().join("data"), &ledger, &execute::genesis(&ledger).unwrap()).unwrap();
+        let register = |id| {
+            let (proposer, now) = (ValidatorKey::of(&secret(1)), moment("2017-06-07T00:00:00Z"));
+            let proposal =
+                execute::propose(&ledger, &store.view().unwrap(), proposer, now, &[&registration(&ledger, id)]);
+            let (block, delta) = proposal.unwrap().block.unwrap();
+            store.commit(&block, b"certificate", &delta).unwrap();
+        };
+        let cosign = |text: &str| {
+            last.set(store.pin().unwrap());
+            store.put_checkpoint(&store.head().log, text.as_bytes()).unwrap();
+        };
+        let read = |id: &str| {
+            let subject = Subject::parse(&format!("organization/{id}")).unwrap();
+            let found = |view: &View<'_>, text| format!("{} {}", view.head().height, String::from_utf8(text).unwrap());
+            last.read((&store, &subject), found).unwrap()
+        };
+        register("a");
+        assert_eq!(read("a"), None);
+        cosign("first");
+        assert_eq!(read("a").as_deref(), Some("1 first"));
+        register("b");
+        assert_eq!(read("a"), None, "the next checkpoint is worth waiting for");
+        register("c");
+        assert_eq!((read("a").as_deref(), read("b")), (Some("1 first"), None));
+        cosign("second");
+        assert_eq!([read("a"), read("b")].map(Option::unwrap), ["3 second", "3 second"]);
     }
 }

@@ -1,0 +1,88 @@
+//! What the tests of several files share.
+
+use ed25519_dalek::SigningKey;
+use plenary_core::{
+    Authority, Clock, Digest, Genesis, GenesisValidator, MemberKey, Moment, Name, Object, Record, Signer, ValidatorKey,
+    VerifiedRecord,
+};
+use plenary_net::PeerName;
+use plenary_procedure::execute::Ledger;
+
+/// The `number`-th record of the signer `who`, which no rule would take.
+pub(crate) fn record(who: &str, number: u64) -> VerifiedRecord {
+    let record = Record {
+        at: moment("2017-06-07T00:00:00Z"),
+        body: Object::from_iter([("number".to_owned(), number.into())]),
+        expires: moment("2017-06-08T00:00:00Z"),
+        group: None,
+        ledger: Digest::ZERO,
+        signed: moment("2017-06-07T00:00:00Z"),
+        signers: vec![Signer { role: name("participant"), who: name(who) }],
+        record_type: "test".into(),
+    };
+    record.sign([&secret(1)]).unwrap().verify().unwrap()
+}
+
+pub(crate) fn peer(seed: u8) -> PeerName {
+    PeerName::of_key(&secret(seed).verifying_key().to_bytes()).unwrap()
+}
+
+pub(crate) fn secret(seed: u8) -> SigningKey {
+    SigningKey::from_bytes(&[seed; 32])
+}
+
+fn name(text: &str) -> Name {
+    Name::parse(text).unwrap()
+}
+
+pub(crate) fn moment(text: &str) -> Moment {
+    Moment::parse(text).unwrap()
+}
+
+pub(crate) fn ledger() -> Ledger {
+    let validator = |seed: u8| GenesisValidator {
+        name: name(&format!("validator-{seed}")),
+        organization: name("example"),
+        key: ValidatorKey::of(&secret(seed)),
+        peer: secret(seed).verifying_key().to_bytes(),
+    };
+    let genesis = Genesis {
+        authorities: vec![Authority {
+            who: name("example"),
+            role: name("secretariat"),
+            key: MemberKey::of(&secret(9)),
+        }],
+        clock: Clock::Wall,
+        grace_s: 600,
+        heartbeat_s: 600,
+        notice: None,
+        origin: "ledger.example".into(),
+        policy: "policy".into(),
+        time: moment("2017-05-01T00:00:00Z"),
+        validators: (1..=4).map(validator).collect(),
+    };
+    Ledger::found(&genesis.to_line().unwrap()).unwrap()
+}
+
+/// The registration of an organisation, which needs nothing before it.
+pub(crate) fn registration(ledger: &Ledger, id: &str) -> VerifiedRecord {
+    registration_of(ledger, id, "Example")
+}
+
+pub(crate) fn registration_of(ledger: &Ledger, id: &str, title: &str) -> VerifiedRecord {
+    let signed = moment("2017-06-07T00:00:00Z");
+    let body = [("id", id), ("title", title), ("country", "CH"), ("category", "sector-member")];
+    let mut body: Object = body.into_iter().map(|(key, value)| (key.to_owned(), value.into())).collect();
+    body.insert("related".to_owned(), Vec::<String>::new().into());
+    let record = Record {
+        at: signed,
+        body,
+        expires: moment("2017-06-08T00:00:00Z"),
+        group: None,
+        ledger: ledger.id(),
+        signed,
+        signers: vec![Signer { role: name("secretariat"), who: name("example") }],
+        record_type: "organization.register".into(),
+    };
+    record.sign([&secret(9)]).unwrap().verify().unwrap()
+}
