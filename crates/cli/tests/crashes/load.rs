@@ -33,7 +33,11 @@ use tokio::{sync::watch, task::JoinHandle, time::sleep};
 use crate::network::{Network, until};
 
 /// How many send at the same time.
-const SENDERS: usize = 4;
+const SENDERS: usize = 5;
+
+/// How many of them wait for their receipts. The others keep the validators voting meanwhile, so that a cut finds
+/// a height under way, and heads that are not cosigned.
+const RECEIPTED_SENDERS: usize = 4;
 
 /// How long a sender waits for finality before it turns to its next record.
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -156,15 +160,15 @@ async fn send(desk: Arc<Desk>, number: usize, go: watch::Receiver<bool>) {
         let client = Client::new(url).unwrap();
         // A node that lives is used for a while, a dead one is left at once.
         for _ in 0..8 {
-            if !*go.borrow() || send_one(&desk, &client).await.is_none() {
+            if !*go.borrow() || send_one(&desk, &client, number < RECEIPTED_SENDERS).await.is_none() {
                 break;
             }
         }
     }
 }
 
-/// Sends a record and waits for its receipt; none if the node is of no use.
-async fn send_one(desk: &Desk, client: &Client) -> Option<()> {
+/// Sends a record and waits until it is final, or has its receipt; none if the node is of no use.
+async fn send_one(desk: &Desk, client: &Client, wants_receipt: bool) -> Option<()> {
     let (id, file) = desk.record();
     let submitted = client.submit(&file, PATIENCE).await;
     let Ok(submission) = submitted else {
@@ -176,6 +180,9 @@ async fn send_one(desk: &Desk, client: &Client) -> Option<()> {
     };
     if submission.state != SubmissionState::Final {
         return None;
+    }
+    if !wants_receipt {
+        return Some(());
     }
     for _ in 0..100 {
         match client.receipt(id).await {

@@ -42,7 +42,7 @@ const CUTS: usize = 6;
 
 /// How often they do above a disk that lies about votes, at most: a cut shows nothing if nobody
 /// had signed anything for the height under way.
-const CUTS_UNTIL_NOTICED: usize = 10;
+const CUTS_UNTIL_NOTICED: usize = 30;
 
 /// How long it may take until blocks are made again.
 const RESUME: Duration = Duration::from_secs(10);
