@@ -88,14 +88,14 @@ fn another_layout_is_refused_before_anything_is_read() {
     // A newer layout may also bring columns that this version does not know.
     for more in [false, true] {
         let mut db = raw(&path);
-        state(&db, "layout", &4_u64.to_be_bytes());
+        state(&db, "layout", &1_000_u64.to_be_bytes());
         state(&db, "version", b"2.0.1");
         if more {
             db.create_cf("novelties", &Options::default()).unwrap();
         }
         drop(db);
         let error = open(&path);
-        assert_eq!(error, Error::Layout { path: path.clone(), found: 4, version: Some("2.0.1".to_owned()) });
+        assert_eq!(error, Error::Layout { path: path.clone(), found: 1_000, version: Some("2.0.1".to_owned()) });
         assert!(error.to_string().ends_with("\n  do: install plenary 2.0.1, or a later version"), "{error}");
         assert_eq!(EarlierLedger::find(&path).err(), Some(error));
     }
