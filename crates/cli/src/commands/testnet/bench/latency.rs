@@ -105,11 +105,18 @@ impl Pool {
     async fn send(self: Arc<Self>, record: String, due: Instant) -> Result<Option<Duration>, Problem> {
         let place = self.room.acquire().await.map_err(|_| Problem::Defect("a sender was closed"))?;
         let idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        let client = match idle {
+        let mut client = match idle {
             Some(client) => client,
             None => Client::new(&self.url)?,
         };
-        let is_final = follow(&client, &record).await?;
+        let is_final = match follow(&client, &record).await {
+            // Nodes close connections that were idle for long. To send a record again does no harm, and counts as its time.
+            Err(ClientError::Protocol { .. }) => {
+                client = Client::new(&self.url)?;
+                follow(&client, &record).await
+            }
+            answered => answered,
+        }?;
         let taken = due.elapsed();
         self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(client);
         drop(place);
