@@ -20,6 +20,7 @@ pub mod node;
 pub mod others;
 pub mod passkey;
 pub mod peer;
+pub mod ports;
 pub mod random;
 pub mod records;
 pub mod schema;

@@ -10,13 +10,12 @@
 use std::{
     collections::BTreeMap,
     fs,
-    net::TcpListener,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
 };
 
 use plenary_node::config::setting::{Kind, SETTINGS};
-use plenary_tests::documents;
+use plenary_tests::{documents, ports};
 use tempfile::TempDir;
 
 mod typed;
@@ -47,9 +46,7 @@ impl Organization {
         let folder = room.join(name);
         fs::create_dir(&folder).unwrap();
         let addresses = SETTINGS.iter().filter(|setting| setting.kind == Kind::Address);
-        let taken = addresses.map(|setting| (setting.variable(), TcpListener::bind("127.0.0.1:0").unwrap()));
-        let taken: BTreeMap<String, TcpListener> = taken.collect();
-        let free = taken.iter().map(|(name, port)| (name.clone(), port.local_addr().unwrap().to_string()));
+        let free = addresses.map(|setting| (setting.variable(), ports::free().to_string()));
         let mut variables: BTreeMap<String, String> = free.collect();
         let more = [
             ("NAME", name.to_owned()),
@@ -112,8 +109,10 @@ impl Organization {
             }
             said = done.said();
         }
-        let log = fs::read_to_string(self.folder.join("log")).unwrap_or_default();
-        panic!("{words:?} does not come: {said}\n{log}");
+        // The cause is often with another organisation.
+        let folders = fs::read_dir(self.folder.parent().unwrap()).unwrap().map(|entry| entry.unwrap().path());
+        let logs: Vec<String> = folders.filter_map(|folder| fs::read_to_string(folder.join("log")).ok()).collect();
+        panic!("{words:?} does not come: {said}\n{}", logs.join("\n"));
     }
 
     fn give(&self, file: &str, other: &Self, name: &str) {

@@ -8,6 +8,7 @@ use std::{
 
 use plenary_cli::exit::Exit;
 use plenary_rpc::view::View as _;
+use plenary_tests::ports;
 
 use crate::{
     CHAIR, MEMBER, announce, deliverable,
@@ -135,7 +136,7 @@ fn a_record_whose_end_is_not_known_is_recorded_once() {
     desk.must(&line);
     let (head, folder) = (memory.head().unwrap(), desk.path("paper.txt.receipt"));
     let again = format!("record submit {}/record", folder.display());
-    let gone = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    let gone = ports::free();
     let said = desk.fails(&format!("{again} --node http://{gone}"), Exit::Unreachable);
     assert!(said.contains("not known whether the record was recorded") && said.contains(&again), "{said}");
     fs::remove_file(folder.join("proof")).unwrap();

@@ -2,14 +2,13 @@
 
 use std::{
     fs,
-    net::TcpListener,
     path::{Path, PathBuf},
     process::{Child, Command, Output, Stdio},
 };
 
 use plenary_cli::commands::testnet::{demo::history, network::Testnet};
 use plenary_core::{hash::Digest, signature::MemberKey};
-use plenary_tests::{documents, skip::skip};
+use plenary_tests::{documents, ports, skip::skip};
 
 use crate::{Demo, plenary, signal, state, text};
 
@@ -111,7 +110,7 @@ fn stand_before(node: &str, home: &Path) -> Option<(Process, String, PathBuf)> {
     openssl.args(["req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=localhost"]).args(names);
     let made = openssl.args(["-keyout", &key, "-out", &certificate]).output().unwrap();
     assert!(made.status.success(), "{}", text(&made));
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let port = ports::free().port();
     let site = block("nginx", 1)
         .replace("/etc/letsencrypt/live/ledger.example.org/fullchain.pem", &certificate)
         .replace("/etc/letsencrypt/live/ledger.example.org/privkey.pem", &key)

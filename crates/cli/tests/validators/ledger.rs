@@ -4,12 +4,12 @@ use std::{
     cell::RefCell,
     collections::BTreeSet,
     fs,
-    net::TcpListener,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
 };
 
 use plenary_node::config::Config;
+use plenary_tests::ports;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -202,7 +202,6 @@ impl Ledger {
         self.must(&format!("init --home {} --name {name} --org {name}", home.display()));
         fs::copy(self.network().join("genesis"), home.join("genesis")).unwrap();
         let shown = self.json(&format!("validators show --node {url}"));
-        let free = || TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
         let mut entries = String::new();
         for validator in shown["validators"].as_array().unwrap() {
             let other = validator["name"].as_str().unwrap();
@@ -213,9 +212,9 @@ impl Ledger {
         let config = format!(
             "name = \"{name}\"\ndisk_reserve_mib = 1\n[net]\nlisten = \"{}\"\n[net.entries]\n{entries}[web]\nlisten = \"{}\"\n\
              [ops]\nlisten = \"{}\"\n",
-            free(),
-            free(),
-            free()
+            ports::free(),
+            ports::free(),
+            ports::free()
         );
         fs::write(home.join("node.toml"), config).unwrap();
         self.must(&format!(

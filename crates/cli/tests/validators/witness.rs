@@ -1,8 +1,8 @@
 //! A witness that the policy demands: it outlives the validators, and while it is away only receipts wait for it.
 
-use std::{fs, net::TcpListener};
+use std::fs;
 
-use plenary_tests::documents;
+use plenary_tests::{documents, ports};
 
 use crate::{
     COMMANDS,
@@ -63,7 +63,7 @@ fn a_demanded_witness_outlives_its_validators_and_stops_no_block() {
     let mut ledger = Ledger::new();
     let made = ledger.must("witness init --home observer --name observer.example/witness").data;
     let key = made.lines().find_map(|line| line.strip_prefix("witness    ")).unwrap();
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let port = ports::free().port();
     ledger.must(&format!("testnet up --bare --witness {key} http://127.0.0.1:{port}"));
     serve(&mut ledger, port);
     ledger.enrol();
