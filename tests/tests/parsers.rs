@@ -82,6 +82,11 @@ fn lines_of_the_log() {
     check(line_of(file), |line| json::read_line(line, 65_535).ok(), |it| json::write_line(it).unwrap());
     check(line_of(file), |line| Record::from_line(line).ok(), |it| it.to_line().unwrap());
     check(file, |file| RecordFile::parse(file).ok(), |it| it.to_string().into_bytes());
+    for input in mutations(file, CASES) {
+        if let Ok(read) = RecordFile::parse(&input) {
+            assert_eq!(Record::from_line(read.line()).as_ref(), Ok(read.record()), "{}", input.escape_ascii());
+        }
+    }
     check(outcome, |line| Outcome::from_line(line).ok(), |it| it.to_line().unwrap());
     check(&part("seal"), |line| Seal::from_line(line).ok(), |it| it.to_line().unwrap());
     check(&part("genesis"), |line| Genesis::from_line(line).ok(), |it| it.to_line().unwrap());

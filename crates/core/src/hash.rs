@@ -1,12 +1,12 @@
 //! SHA-256 digests, always with the domain that they belong to.
 
-use std::fmt;
+use std::{cmp::Ordering, fmt};
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
 /// A SHA-256 digest, written `sha256:` and 64 lower-case hexadecimal digits.
-#[derive(Clone, Copy, Default, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize, Deserialize)]
+#[derive(Clone, Copy, Default, Eq, Hash, PartialEq, Serialize, Deserialize)]
 pub struct Digest([u8; 32]);
 
 impl Digest {
@@ -30,6 +30,13 @@ impl Digest {
             hasher.update(part);
         }
         Self(hasher.finalize().into())
+    }
+
+    /// The SHA-256 of the first `length` of `bytes` and that of all of them, in one pass.
+    pub(crate) fn of_beginning_and_whole(bytes: &[u8], length: usize) -> (Self, Self) {
+        let (beginning, rest) = bytes.split_at_checked(length).unwrap_or((bytes, &[]));
+        let hasher = Sha256::new_with_prefix(beginning);
+        (Self(hasher.clone().finalize().into()), Self(hasher.chain_update(rest).finalize().into()))
     }
 
     /// The 32 bytes.
@@ -65,6 +72,22 @@ impl Digest {
     /// Reads `sha256:` followed by 64 lower-case hexadecimal digits.
     pub fn parse(text: &str) -> Option<Self> {
         Self::from_hex(text.strip_prefix("sha256:")?)
+    }
+}
+
+/// The order of the bytes. Their first eight nearly always decide, without a call.
+impl Ord for Digest {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        let first = |digest: &Self| digest.0.first_chunk().copied().map(u64::from_be_bytes);
+        first(self).cmp(&first(other)).then_with(|| self.0.cmp(&other.0))
+    }
+}
+
+impl PartialOrd for Digest {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 

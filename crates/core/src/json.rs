@@ -11,6 +11,8 @@ use thiserror::Error;
 use unicode_general_category::{GeneralCategory, get_general_category};
 use unicode_normalization::is_nfc;
 
+pub(crate) mod scanner;
+
 /// A JSON object.
 pub type Object = Map<String, Value>;
 
@@ -156,13 +158,15 @@ pub(crate) fn write_members<'a>(
     Ok(())
 }
 
+/// Whether a text is printable ASCII that needs no escape.
+fn is_plain(text: &str) -> bool {
+    // Without an early end, so that many bytes are looked at in one step.
+    text.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~') & (byte != b'"') & (byte != b'\\'))
+}
+
 pub(crate) fn write_text(text: &str, out: &mut String) -> Result<(), JsonError> {
     out.push('"');
-    // Without an early end, so that many bytes are looked at in one step.
-    if text
-        .bytes()
-        .fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~') & (byte != b'"') & (byte != b'\\'))
-    {
+    if is_plain(text) {
         out.push_str(text);
         out.push('"');
         return Ok(());

@@ -50,10 +50,11 @@ pub use self::{
     record::{
         Name, Record, RecordError, RecordFile, Signer, VerifiedRecord,
         partial::{PartialError, PartialRecord},
+        raw::{Heading, RawRecord},
     },
     seat::{SeatKeys, SeatSecrets},
     signature::{MemberKey, Signature, SignatureError, passkey::Passkey},
-    subject::{Chain, Subject},
+    subject::{Chain, Subject, SubjectKey},
     tile::Tile,
     time::{Date, Moment},
     tip::TipError,

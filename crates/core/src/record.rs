@@ -10,12 +10,17 @@
 //! The first line (here broken in two) is what is signed, with its line feed;
 //! its SHA-256 is the record's id.
 
-use std::{fmt, sync::Arc};
+use std::{
+    fmt,
+    sync::{Arc, OnceLock},
+};
 
+use arrayvec::ArrayString;
 use ed25519_dalek::SigningKey;
 use serde_json::Value;
 use thiserror::Error;
 
+use self::raw::RawRecord;
 use crate::{
     hash::Digest,
     json::{self, JsonError, Object},
@@ -24,6 +29,7 @@ use crate::{
 };
 
 pub mod partial;
+pub mod raw;
 
 /// The largest record file, in bytes.
 pub const FILE_BYTES_MAX: usize = 49_152;
@@ -85,7 +91,7 @@ pub enum RecordError {
 ///
 /// One to forty letters, digits and `-`, beginning and ending with a letter or digit.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Name(Arc<str>);
+pub struct Name(ArrayString<{ Self::BYTES_MAX }>);
 
 impl Name {
     /// The longest name, in bytes.
@@ -94,11 +100,10 @@ impl Name {
     /// Reads a name.
     pub fn parse(text: &str) -> Option<Self> {
         let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-        let is_name = text.len() <= Self::BYTES_MAX
-            && text.bytes().all(|byte| plain(byte) || byte == b'-')
+        let is_name = text.bytes().all(|byte| plain(byte) || byte == b'-')
             && text.bytes().next().is_some_and(plain)
             && text.bytes().next_back().is_some_and(plain);
-        is_name.then(|| Self(text.into()))
+        ArrayString::from(text).ok().filter(|_| is_name).map(Self)
     }
 
     /// The name.
@@ -207,57 +212,35 @@ impl Record {
         if let Some(unknown) = fields.0.keys().next() {
             return Err(RecordError::UnknownField(unknown.clone()));
         }
-        if record.expires <= record.signed || record.expires.ms_since(record.signed) > VALIDITY_MS_MAX {
+        if !is_valid_between(record.signed, record.expires) {
             return Err(RecordError::Validity);
         }
         Ok(record)
     }
 }
 
-/// A record file whose form has been read; its signatures may still be wrong.
+/// Whether a record may be valid for so long.
+fn is_valid_between(signed: Moment, expires: Moment) -> bool {
+    signed < expires && expires.ms_since(signed) <= VALIDITY_MS_MAX
+}
+
+/// A record file whose form has been read, and its body as a tree; its signatures may still be wrong.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RecordFile {
-    id: Digest,
-    digest: Digest,
+    raw: RawRecord,
     record: Record,
-    bytes: Vec<u8>,
-    line_bytes: usize,
-    signatures: Vec<Signature>,
+}
+
+impl From<RawRecord> for RecordFile {
+    fn from(raw: RawRecord) -> Self {
+        Self { record: raw.to_record(), raw }
+    }
 }
 
 impl RecordFile {
     /// Reads a file, which must be exactly a line and its signatures.
     pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
-        if bytes.len() > FILE_BYTES_MAX {
-            return Err(RecordError::TooLong(bytes.len()));
-        }
-        let line_bytes = line_of(bytes).len();
-        let (line, armour) = bytes.split_at_checked(line_bytes).unwrap_or((bytes, &[]));
-        let record = Record::from_line(line)?;
-        let mut rest = str::from_utf8(armour).map_err(|_| RecordError::Trailing)?;
-        let mut signatures = Vec::new();
-        while !rest.is_empty() {
-            let number = signatures.len().saturating_add(1);
-            if number > SIGNERS_MAX {
-                return Err(RecordError::SignatureCount { found: number, expected: record.signers.len() });
-            }
-            let (first, after) = Signature::split(rest).ok_or(RecordError::Trailing)?;
-            let signature =
-                Signature::parse(first, NAMESPACE).map_err(|error| RecordError::Signature { number, error })?;
-            signatures.push(signature);
-            rest = after;
-        }
-        if signatures.len() != record.signers.len() {
-            return Err(RecordError::SignatureCount { found: signatures.len(), expected: record.signers.len() });
-        }
-        Ok(Self {
-            id: Digest::of(line),
-            digest: Digest::of(bytes),
-            record,
-            bytes: bytes.to_vec(),
-            line_bytes,
-            signatures,
-        })
+        RawRecord::parse(bytes).map(Self::from)
     }
 
     /// Puts a line and armoured signatures, in the order of its signers, into a file.
@@ -269,20 +252,22 @@ impl RecordFile {
     ///
     /// Whether that key is the signer's at the time is for the ledger's state to say.
     pub fn verify(self) -> Result<VerifiedRecord, RecordError> {
-        for (number, signature) in (1..).zip(&self.signatures) {
-            signature.verify(self.line(), NAMESPACE).map_err(|error| RecordError::Signature { number, error })?;
-        }
-        Ok(VerifiedRecord(Arc::new(self)))
+        self.raw.verify()
+    }
+
+    /// The same without the tree.
+    pub const fn raw(&self) -> &RawRecord {
+        &self.raw
     }
 
     /// The record's id: SHA-256 of its line.
     pub const fn id(&self) -> Digest {
-        self.id
+        self.raw.id()
     }
 
     /// The SHA-256 of the whole file, by which a block's header names it.
     pub const fn digest(&self) -> Digest {
-        self.digest
+        self.raw.digest()
     }
 
     /// What the line says.
@@ -292,35 +277,58 @@ impl RecordFile {
 
     /// The signed line, with its line feed.
     pub fn line(&self) -> &[u8] {
-        self.bytes.split_at_checked(self.line_bytes).map_or(&[], |(line, _)| line)
+        self.raw.line()
     }
 
     /// The whole file.
     pub fn bytes(&self) -> &[u8] {
-        &self.bytes
+        self.raw.bytes()
     }
 
     /// The signatures, in the order of the signers.
     pub fn signatures(&self) -> &[Signature] {
-        &self.signatures
+        self.raw.signatures()
     }
 }
 
 /// The file's text: `parse` has read it as such.
 impl fmt::Display for RecordFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&String::from_utf8_lossy(&self.bytes))
+        f.write_str(&String::from_utf8_lossy(self.bytes()))
     }
 }
 
 /// A record file whose signatures are right under the keys that they name; a clone is the same file.
-#[derive(Clone, Debug, PartialEq)]
-pub struct VerifiedRecord(Arc<RecordFile>);
+#[derive(Clone, Debug)]
+pub struct VerifiedRecord(Arc<Verified>);
+
+#[derive(Debug)]
+struct Verified {
+    raw: RawRecord,
+    /// Made for the first who asks; nobody on the way to a block does.
+    file: OnceLock<Box<RecordFile>>,
+}
 
 impl VerifiedRecord {
+    fn new(raw: RawRecord) -> Self {
+        Self(Arc::new(Verified { raw, file: OnceLock::new() }))
+    }
+
     /// The file.
+    #[inline]
+    pub fn raw(&self) -> &RawRecord {
+        &self.0.raw
+    }
+
+    /// The file, with its body as a tree.
     pub fn file(&self) -> &RecordFile {
-        &self.0
+        self.0.file.get_or_init(|| Box::new(self.raw().clone().into()))
+    }
+}
+
+impl PartialEq for VerifiedRecord {
+    fn eq(&self, other: &Self) -> bool {
+        self.raw() == other.raw()
     }
 }
 

@@ -2,6 +2,8 @@
 
 use std::{fmt, sync::Arc};
 
+use arrayvec::ArrayString;
+
 use crate::{hash::Digest, json::INTEGER_END, note};
 
 /// The name of a subject, such as `fg-dlt/meeting/1` or `organization/tsb`.
@@ -19,14 +21,24 @@ impl Subject {
 
     /// Reads a subject's name.
     pub fn parse(text: &str) -> Option<Self> {
-        let is_part = |part: &[u8]| {
-            !part.is_empty() && part.iter().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'))
-        };
-        let mut parts = text.as_bytes().split(|byte| *byte == b'/');
-        let is_subject = text.len() <= Self::BYTES_MAX
-            && parts.by_ref().take(Self::PARTS_MAX).all(is_part)
-            && parts.next().is_none();
+        let (mut parts, mut last) = (1_usize, b'/');
+        let is_made_of_parts = text.bytes().all(|byte| {
+            let is_allowed = match byte {
+                b'/' => last != b'/',
+                _ => byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'),
+            };
+            (parts, last) = (parts.saturating_add(usize::from(byte == b'/')), byte);
+            is_allowed
+        });
+        let is_subject = is_made_of_parts && last != b'/' && parts <= Self::PARTS_MAX && text.len() <= Self::BYTES_MAX;
         is_subject.then(|| Self(text.into()))
+    }
+
+    /// Reads the name that these texts make, one after the other.
+    pub fn concat<'a>(texts: impl IntoIterator<Item = &'a str>) -> Option<Self> {
+        let mut name = ArrayString::<{ Self::BYTES_MAX }>::new();
+        texts.into_iter().try_for_each(|text| name.try_push_str(text)).ok()?;
+        Self::parse(&name)
     }
 
     /// The name.
@@ -38,6 +50,25 @@ impl Subject {
 impl fmt::Display for Subject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
+    }
+}
+
+/// A subject as the key of a map that is only looked into: it is ordered by its end first.
+///
+/// Names begin alike, and to compare two of them whole costs a visit to each.
+#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub struct SubjectKey(u64, Subject);
+
+impl SubjectKey {
+    /// The key of `subject`.
+    #[inline]
+    pub fn of(subject: &Subject) -> Self {
+        Self(subject.0.as_bytes().last_chunk().copied().map_or(0, u64::from_be_bytes), subject.clone())
+    }
+
+    /// The subject.
+    pub fn into_subject(self) -> Subject {
+        self.1
     }
 }
 
@@ -88,6 +119,7 @@ mod tests {
         check("", false);
         check("/a", false);
         check("a//b", false);
+        check("a/", false);
         check("a/b c", false);
         check("a/b\n", false);
         check("a/b/c/d/e/f", true);
@@ -96,6 +128,7 @@ mod tests {
         check(&"a".repeat(129), false);
         fn check(text: &str, is_subject: bool) {
             assert_eq!(Subject::parse(text).is_some(), is_subject, "{text}");
+            assert_eq!(Subject::concat(text.split_inclusive('/')), Subject::parse(text), "{text}");
         }
     }
 

@@ -1,7 +1,8 @@
 //! Moments in UTC and civil dates; nothing here reads a clock or a time-zone table.
 
-use std::fmt;
+use std::fmt::{self, Write as _};
 
+use arrayvec::ArrayString;
 use jiff::{Timestamp, civil};
 use serde::{Deserialize, Serialize};
 
@@ -54,8 +55,14 @@ impl Moment {
         }
         let stamp: Timestamp = text.parse().ok()?;
         let moment = Self::from_ms(u64::try_from(stamp.as_millisecond()).ok()?)?;
-        (moment.to_string() == text).then_some(moment)
+        is_spelled(moment, text).then_some(moment)
     }
+}
+
+/// Whether `text` is how a moment or a date is written.
+fn is_spelled(value: impl fmt::Display, text: &str) -> bool {
+    let mut written = ArrayString::<32>::new();
+    write!(written, "{value}").is_ok() && written.as_str() == text
 }
 
 impl fmt::Display for Moment {
@@ -79,7 +86,7 @@ impl Date {
         if text.len() != 10 {
             return None;
         }
-        Self::of(text.parse().ok()?).filter(|date| date.to_string() == text)
+        Self::of(text.parse().ok()?).filter(|date| is_spelled(date, text))
     }
 
     /// A date that can be read again: those before 1970 have no moments.

@@ -17,7 +17,10 @@ use std::{
 
 use plenary_core::{
     hash::Digest,
-    record::{Name, Record, RecordFile, line_of},
+    record::{
+        Name, Record, line_of,
+        raw::{Heading, RawRecord},
+    },
     time::Moment,
 };
 use plenary_net::PeerName;
@@ -183,12 +186,12 @@ impl Documents {
     }
 
     /// Takes note of what a record names that waits for a block.
-    pub(crate) fn expect(&self, record: &RecordFile) -> Result<(), StoreError> {
+    pub(crate) fn expect(&self, record: &RawRecord) -> Result<(), StoreError> {
         let (named, now) = (mentions::named(record.line()), clock::now());
         if named.is_empty() {
             return Ok(());
         }
-        let (owner, lapses) = (quota::owner(&self.shared.store.view()?, record.record())?, record.record().expires);
+        let (owner, lapses) = (quota::owner(&self.shared.store.view()?, record.heading())?, record.heading().expires);
         let mut memory = self.memory();
         for (digest, bytes) in named {
             if AWAITED_MAX <= memory.awaited.len() {
@@ -266,7 +269,10 @@ fn owner_of(view: &View<'_>, mentions: &[Mention]) -> Result<Option<(Name, u64)>
     });
     let Some((index, bytes)) = named else { return Ok(None) };
     let entry = view.entry(index)?.unwrap_or_default();
-    let owner =
-        Record::from_line(line_of(&entry)).ok().map(|record| quota::owner(view, &record)).transpose()?.flatten();
+    let owner = Record::from_line(line_of(&entry))
+        .ok()
+        .map(|record| quota::owner(view, &Heading::of(&record)))
+        .transpose()?
+        .flatten();
     Ok(owner.map(|owner| (owner, bytes)))
 }

@@ -447,7 +447,7 @@ impl Node {
         view: &View<'_>,
         trial: &Trial<'_, View<'_>>,
     ) -> Result<Result<Submission, ViewError>, NodeError> {
-        let id = record.file().id();
+        let id = record.raw().id();
         if self.mempool.get(&id).is_some() {
             // It may have come from another node.
             self.shared.submissions.pending(id);
@@ -461,7 +461,7 @@ impl Node {
         }
         let refusal = match trial.refusal(&record) {
             Err(ExecuteError::Edition(_)) => return Ok(Err(ViewError::Unable("its program lacks the rules in force"))),
-            refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.file())),
+            refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.raw())),
         };
         if let Some(refusal) = refusal {
             // The signer would be told to set a clock that is right.

@@ -354,7 +354,7 @@ impl View for NodeView {
             }
             let submission = self.shared.submit(record.clone()).await?;
             if submission == Submission::Pending {
-                self.documents.expect(record.file()).map_err(unreadable)?;
+                self.documents.expect(record.raw()).map_err(unreadable)?;
             }
             Ok(submission)
         })

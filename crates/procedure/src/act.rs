@@ -1,11 +1,11 @@
 //! A record being applied: what it reads, what it changes, and what the rules find.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, btree_map::Entry},
     sync::Arc,
 };
 
-use plenary_core::{Date, Digest, Finding, MemberKey, Moment, Name, Outcome, Record, RecordFile, Subject};
+use plenary_core::{Date, Digest, Finding, Heading, MemberKey, Moment, Name, Outcome, RecordFile, Subject, SubjectKey};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -14,7 +14,7 @@ use crate::{
         context::{Context, ReadEntry},
         judgement::{Found, Judgement},
     },
-    record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, misstated},
+    record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, body::RawBody, misstated},
     rules::{self, citation::Citations, rule::Rule},
     state::{Annex, Contribution, Group, Noun, Parameters, Participant, Ruleset, Standing, SubjectState},
     values::{Document, Edition, Label, Number, PACKAGE_MAX, Pid, document::manifest},
@@ -98,7 +98,8 @@ pub(crate) fn check_list<T: Ord>(
 }
 
 pub(crate) struct Act<'a> {
-    record: &'a Record,
+    record: &'a Heading,
+    body: RawBody<'a>,
     id: Digest,
     record_type: RecordType,
     types: Types,
@@ -109,7 +110,7 @@ pub(crate) struct Act<'a> {
     /// Where the clauses of its findings come from.
     pub(crate) citations: Citations,
     /// What was read, with what the record has changed so far.
-    known: BTreeMap<Subject, Option<Arc<SubjectState>>>,
+    known: BTreeMap<SubjectKey, Option<Arc<SubjectState>>>,
     changed: BTreeSet<Subject>,
     findings: Vec<Found>,
     number: Option<String>,
@@ -117,14 +118,15 @@ pub(crate) struct Act<'a> {
 
 /// A record, and the keys that sign it, as OpenSSH writes them.
 pub(crate) struct Signed<'a> {
-    pub(crate) record: &'a Record,
+    pub(crate) record: &'a Heading,
+    pub(crate) body: RawBody<'a>,
     pub(crate) id: Digest,
     pub(crate) keys: Vec<String>,
 }
 
 impl<'a> Act<'a> {
     pub(crate) fn new(
-        Signed { record, id, keys }: Signed<'a>,
+        Signed { record, body, id, keys }: Signed<'a>,
         (record_type, types): (RecordType, Types),
         context: &'a Context,
         source: &'a mut (dyn Source + 'a),
@@ -138,6 +140,7 @@ impl<'a> Act<'a> {
         }
         Ok(Self {
             record,
+            body,
             id,
             record_type,
             types,
@@ -159,7 +162,7 @@ impl<'a> Act<'a> {
         Judgement { number, findings, subjects: changed.into_iter().collect(), states: known }
     }
 
-    pub(crate) const fn record(&self) -> &'a Record {
+    pub(crate) const fn record(&self) -> &'a Heading {
         self.record
     }
 
@@ -186,7 +189,12 @@ impl<'a> Act<'a> {
     }
 
     pub(crate) fn body<T: DeserializeOwned>(&self) -> Result<T, Stop> {
-        Ok(self.record_type.read(&self.record.body)?)
+        Ok(self.body.read(self.record_type)?)
+    }
+
+    /// A field of the body, if it is text.
+    pub(crate) fn field(&self, name: &str) -> Option<String> {
+        self.body.text(name)
     }
 
     pub(crate) fn signatories(&self) -> &[Signatory] {
@@ -246,25 +254,31 @@ impl<'a> Act<'a> {
 
     /// A subject of the record's group.
     pub(crate) fn subject(&self, path: &str) -> Result<Subject, Stop> {
-        let text = [self.group_name()?.as_str(), "/", path].concat();
-        Subject::parse(&text).ok_or_else(|| self.no_subject(text))
+        self.subject_of(&[path])
+    }
+
+    /// The same, of a path in pieces.
+    pub(crate) fn subject_of(&self, path: &[&str]) -> Result<Subject, Stop> {
+        let texts = [self.group_name()?.as_str(), "/"].into_iter().chain(path.iter().copied());
+        Subject::concat(texts.clone()).ok_or_else(|| self.no_subject(texts.collect()))
     }
 
     pub(crate) fn organization_subject(&self, who: &Name) -> Result<Subject, Stop> {
-        let text = format!("organization/{who}");
-        Subject::parse(&text).filter(|_| Pid::parse(who.as_str()).is_none()).ok_or_else(|| self.no_subject(text))
+        let texts = ["organization/", who.as_str()];
+        let subject = Subject::concat(texts).filter(|_| Pid::parse(who.as_str()).is_none());
+        subject.ok_or_else(|| self.no_subject(texts.concat()))
     }
 
     pub(crate) fn participant_subject(&self, pid: &Pid) -> Result<Subject, Stop> {
-        self.subject(&["participant/", pid.as_name().as_str()].concat())
+        self.subject_of(&["participant/", pid.as_name().as_str()])
     }
 
     pub(crate) fn meeting_subject(&self, meeting: &Label) -> Result<Subject, Stop> {
-        self.subject(&["meeting/", meeting.as_str()].concat())
+        self.subject_of(&["meeting/", meeting.as_str()])
     }
 
     pub(crate) fn contribution_subject(&self, number: &Number) -> Result<Subject, Stop> {
-        self.subject(&["contribution/", number.as_str()].concat())
+        self.subject_of(&["contribution/", number.as_str()])
     }
 
     pub(crate) fn reservation_subject(&self, number: &Number) -> Result<Subject, Stop> {
@@ -331,11 +345,11 @@ impl<'a> Act<'a> {
     }
 
     fn know(&mut self, subject: &Subject) -> Result<Option<&SubjectState>, Stop> {
-        if !self.known.contains_key(subject) {
-            let state = self.source.state(subject)?;
-            self.known.insert(subject.clone(), state);
-        }
-        Ok(self.known.get(subject).and_then(Option::as_deref))
+        let known = match self.known.entry(SubjectKey::of(subject)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unknown) => unknown.insert(self.source.state(subject)?),
+        };
+        Ok(known.as_deref())
     }
 
     /// The state of `subject`, which must be recorded.
@@ -421,13 +435,13 @@ impl<'a> Act<'a> {
 
     /// The same for a state of any kind.
     pub(crate) fn put_state(&mut self, subject: Subject, state: SubjectState) {
-        self.changed.insert(subject.clone());
-        self.known.insert(subject, Some(Arc::new(state)));
+        self.known.insert(SubjectKey::of(&subject), Some(Arc::new(state)));
+        self.changed.insert(subject);
     }
 
     /// The record `id`, which stands in the chain of `subject`.
     pub(crate) fn taken(&mut self, id: &Digest, subject: &Subject) -> Result<Taken, Stop> {
-        let ReadEntry { file, outcome } = Arc::unwrap_or_clone(self.entry(id, subject)?);
+        let ReadEntry { file, outcome, .. } = Arc::unwrap_or_clone(self.entry(id, subject)?);
         Ok(Taken { record_type: (self.types)(&file.record().record_type), file, outcome })
     }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use plenary_core::{Digest, Finding, Record, RecordFile, Subject};
+use plenary_core::{Digest, Finding, Heading, RawRecord, RecordFile, Subject};
 use thiserror::Error;
 
 use crate::{
@@ -14,7 +14,7 @@ use crate::{
     },
     group::{annex, ending, offsets},
     meeting::lifetime,
-    record::{Capacity, Reach, RecordRefusal, Refusal},
+    record::{Capacity, Reach, RecordRefusal, Refusal, body::RawBody},
     rules, signing,
     state::{Group, SubjectState},
     types,
@@ -90,17 +90,17 @@ pub enum ApplyError<E> {
 
 /// Applies the record in `file`, whose signatures have been verified, to the state in `view`.
 pub fn apply<V: View>(file: &RecordFile, context: &Context, view: &V) -> Result<Applied, ApplyError<V::Error>> {
-    apply_in_block(file, context, view).map(Judgement::into_applied)
+    apply_in_block(file.raw(), context, view).map(Judgement::into_applied)
 }
 
 /// The same for a block.
 pub(crate) fn apply_in_block<V: View>(
-    file: &RecordFile,
+    file: &RawRecord,
     context: &Context,
     view: &V,
 ) -> Result<Judgement, ApplyError<V::Error>> {
     let keys = file.signatures().iter().map(|signature| signature.key().to_string()).collect();
-    apply_signed(Signed { record: file.record(), id: file.id(), keys }, context, view)
+    apply_signed(Signed { record: file.heading(), body: RawBody(file.body()), id: file.id(), keys }, context, view)
 }
 
 pub(crate) fn apply_signed<V: View>(
@@ -126,7 +126,7 @@ fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source
     check_times(record, context)?;
     let definition = types::find(&record.record_type)
         .filter(|definition| definition.record_type.about().since <= context.edition)
-        .or_else(|| continuation::definition(record, context))
+        .or_else(|| continuation::definition((record, signed.body), context))
         .ok_or_else(|| Stop::from(RecordRefusal::UnknownType(record.record_type.clone())))?;
     let mut act = Act::new(signed, (definition.record_type, types::type_of), context, source)?;
     enter_group(&mut act)?;
@@ -153,7 +153,7 @@ fn judge(act: &mut Act<'_>, apply: Apply) -> Result<(), Stop> {
 }
 
 /// Rule L02.
-fn check_times(record: &Record, context: &Context) -> Result<(), Refusal> {
+fn check_times(record: &Heading, context: &Context) -> Result<(), Refusal> {
     let time = context.time;
     if record.signed < record.at {
         return Err(RecordRefusal::HappenedLater { at: record.at, signed: record.signed }.into());

@@ -34,6 +34,9 @@ record_types! {
     CONTRIBUTION_SUBMIT "contribution.submit" Group [[Participant] [Secretariat] [Editor]] ContributionSubmit => submit { is_work: true, text: Some(PublishedText { number: None, files: "documents" }) };
 }
 
+/// The path of the register of contributions.
+const REGISTER: &str = "contributions";
+
 /// Body of `contribution.submit`.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
@@ -152,16 +155,18 @@ pub(crate) fn submit(act: &mut Act<'_>) -> Result<(), Stop> {
     let (date, is_on_time) = lateness::find_deadlines(act, &arrival, &meeting, &[])?;
     find_form(act, &body)?;
     let merged = merger::check(act, &body.merges, author.as_ref())?;
+    let mut register = register(act)?;
     let number = match &body.reservation {
         Some(number) => {
             reservation::take_up(act, &number.0, author.as_ref(), &body.meeting)?;
             reservation::find_lapse(act, &number.0, &meeting, &arrival, is_on_time)?;
             number.0.clone()
         }
-        None => next_number(act)?,
+        None => give_number(act, &mut register)?,
     };
     merger::put(act, &body.merges, merged, &number)?;
-    count_of(act, &body.sources)?;
+    count(act, &mut register, &body.sources);
+    act.put(act.subject(REGISTER)?, register);
     let subject = act.contribution_subject(&number)?;
     let word = Word::of(act);
     act.put(
@@ -246,8 +251,10 @@ fn find_form(act: &mut Act<'_>, body: &ContributionSubmit) -> Result<(), Stop> {
 pub(crate) fn find_language(act: &mut Act<'_>, language: &Text<Title>) -> Result<(), Stop> {
     let working_language = act.parameters()?.language;
     // `en-GB` is English too.
-    let primary = |tag: &Text<Title>| tag.to_string().split(['-', '_']).next().map(str::to_ascii_lowercase);
-    let is_alike = act.since(Edition::Two) && primary(&working_language) == primary(language);
+    fn primary(tag: &Text<Title>) -> &str {
+        tag.0.as_str().split(['-', '_']).next().unwrap_or_default()
+    }
+    let is_alike = act.since(Edition::Two) && primary(&working_language).eq_ignore_ascii_case(primary(language));
     let result = if is_alike || working_language == *language { Finding::Met } else { Finding::Broken };
     act.find(
         &rules::R52,
@@ -257,24 +264,33 @@ pub(crate) fn find_language(act: &mut Act<'_>, language: &Text<Title>) -> Result
     Ok(())
 }
 
-/// Rule R54.
+fn register(act: &mut Act<'_>) -> Result<ContributionRegister, Stop> {
+    Ok(act.load(&act.subject(REGISTER)?)?.unwrap_or_default())
+}
+
+/// The next number, for one that is reserved.
 pub(crate) fn next_number(act: &mut Act<'_>) -> Result<Number, Stop> {
-    let subject = act.subject("contributions")?;
-    let mut register = act.load::<ContributionRegister>(&subject)?.unwrap_or_default();
-    let full = || Stop::from(RecordRefusal::Full(subject.clone()));
-    register.given = register.given.checked_add(1).ok_or_else(full)?;
-    let prefix = act.group()?.prefix.clone();
-    let number = Number::parse(&format!("{prefix}-I-{:03}", register.given)).ok_or_else(full)?;
-    act.find(&rules::R54, Finding::Met, [("number", number.to_string().into())]);
+    let mut register = register(act)?;
+    let number = give_number(act, &mut register)?;
+    act.put(act.subject(REGISTER)?, register);
+    Ok(number)
+}
+
+/// Rule R54.
+fn give_number(act: &mut Act<'_>, register: &mut ContributionRegister) -> Result<Number, Stop> {
+    let (given, prefix) = (register.given.checked_add(1), &act.group()?.prefix);
+    let number = given.and_then(|given| Number::parse(&format!("{prefix}-I-{given:03}")));
+    let Some((given, number)) = given.zip(number) else {
+        return Err(RecordRefusal::Full(act.subject(REGISTER)?).into());
+    };
+    register.given = given;
+    act.find(&rules::R54, Finding::Met, [("number", number.as_str().into())]);
     act.give_number(number.as_str());
-    act.put(subject, register);
     Ok(number)
 }
 
 /// Counts a contribution of each of its sources.
-fn count_of(act: &mut Act<'_>, sources: &[Text<Name>]) -> Result<(), Stop> {
-    let subject = act.subject("contributions")?;
-    let mut register = act.load::<ContributionRegister>(&subject)?.unwrap_or_default();
+fn count(act: &Act<'_>, register: &mut ContributionRegister, sources: &[Text<Name>]) {
     for source in sources {
         let count = register.sources.entry(source.clone()).or_default();
         *count = count.saturating_add(1);
@@ -283,8 +299,6 @@ fn count_of(act: &mut Act<'_>, sources: &[Text<Name>]) -> Result<(), Stop> {
     while act.since(Edition::Two) && Reports::SHOWN_MAX < register.sources.len() {
         register.sources.pop_last();
     }
-    act.put(subject, register);
-    Ok(())
 }
 
 /// Rule R55: the author or the secretariat, nobody else.

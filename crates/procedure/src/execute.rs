@@ -20,6 +20,7 @@ use plenary_core::{
 use thiserror::Error;
 
 pub use self::trial::Trial;
+pub use crate::act::context::ReadEntry;
 
 use self::execution::Execution;
 use crate::{
@@ -196,6 +197,11 @@ pub trait Base {
     /// An entry of the log, unless the log is shorter.
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Self::Error>;
 
+    /// The same read as a record's, which a ledger may keep from block to block.
+    fn shared_entry(&self, index: u64) -> Result<Option<Arc<ReadEntry>>, Self::Error> {
+        Ok(self.entry(index)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new))
+    }
+
     /// A node of the log's tree.
     fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Self::Error>;
 
@@ -258,7 +264,7 @@ pub enum BlockRefusal {
         /// The record.
         id: Digest,
         /// Why it cannot be taken.
-        refusal: Refusal,
+        refusal: Box<Refusal>,
     },
 }
 
@@ -376,16 +382,16 @@ pub fn propose<B: Base>(
     // Room for the header and the lengths.
     let mut room = bytes_max(context.edition).saturating_sub(1_024);
     for candidate in candidates {
-        let bytes = candidate.file().bytes();
+        let bytes = candidate.raw().bytes();
         let Some(left) = room.checked_sub(bytes.len().saturating_add(8)) else {
             break;
         };
         match execution.take(candidate, &context)? {
             Ok(()) => {
                 room = left;
-                files.push(candidate.file());
+                files.push(candidate.raw());
             }
-            Err(refusal) => refused.push((candidate.file().id(), refusal)),
+            Err(refusal) => refused.push((candidate.raw().id(), refusal)),
         }
     }
     if files.is_empty() && !heartbeat_is_due(ledger, parent.time, time) {
@@ -422,7 +428,7 @@ pub fn execute<B: Base>(
     }
     for record in records {
         if let Err(refusal) = execution.take(record, &context)? {
-            return Err(BlockRefusal::Record { id: record.file().id(), refusal }.into());
+            return Err(BlockRefusal::Record { id: record.raw().id(), refusal: refusal.into() }.into());
         }
     }
     let validators = execution.validators()?;
@@ -441,7 +447,7 @@ pub fn execute<B: Base>(
 /// The least time that a replay ledger's block can have: after the parent's,
 /// and not before any of its records was signed.
 fn replay_time(parent: Moment, records: &[&VerifiedRecord]) -> Moment {
-    let signed = records.iter().map(|record| record.file().record().signed).max();
+    let signed = records.iter().map(|record| record.raw().heading().signed).max();
     signed.unwrap_or_default().max(parent.plus_ms(1))
 }
 
@@ -457,10 +463,10 @@ fn in_time<'a>(
     if ledger.genesis().clock == Clock::Wall {
         return candidates.to_vec();
     }
-    let signed = |record: &VerifiedRecord| record.file().record().signed;
+    let signed = |record: &VerifiedRecord| record.raw().heading().signed;
     let (past, future): (Vec<_>, Vec<_>) = candidates.iter().copied().partition(|record| signed(record) <= now);
     let later = |record: &VerifiedRecord| RecordRefusal::SignedLater { signed: signed(record), time: now };
-    refused.extend(future.into_iter().map(|record| (record.file().id(), later(record).into())));
+    refused.extend(future.into_iter().map(|record| (record.raw().id(), later(record).into())));
     let limit = past.iter().map(|record| signed(record)).min().unwrap_or_default().max(parent.plus_ms(1));
     past.into_iter().filter(|record| signed(record) <= limit).collect()
 }
@@ -479,8 +485,8 @@ fn check_frame(ledger: &Ledger, parent: &Head, block: &Block, records: &[&Verifi
         return Err(BlockRefusal::Header("parent"));
     }
     let same = block.records.len() == records.len()
-        && block.records.iter().zip(records).all(|(bytes, record)| bytes == record.file().bytes());
-    if !same || Block::digest_of_files(records.iter().map(|record| record.file().digest())) != header.records {
+        && block.records.iter().zip(records).all(|(bytes, record)| bytes == record.raw().bytes());
+    if !same || Block::digest_of_files(records.iter().map(|record| record.raw().digest())) != header.records {
         return Err(BlockRefusal::Records);
     }
     let in_time = match ledger.genesis().clock {

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use plenary_core::{Digest, MemberKey, Moment, Record, Signer, Subject};
+use plenary_core::{Digest, Heading, MemberKey, Moment, Record, Signer, Subject};
+use serde_json::Value;
 
 use crate::{
     act::{Signed, context::Applied, judgement::Judgement},
     apply::{ApplyError, View, apply_signed},
     execute::{ExecuteError, Head, Ledger},
-    record::{Capacity, Refusal},
+    record::{Capacity, Refusal, body::RawBody},
     state::{Activations, Keys, Noun, Organization, Participant, SpareKeys, Validators},
     values::Pid,
 };
@@ -41,7 +42,10 @@ pub fn preview<V: View>(
             None => key_in_force(view, record, signer, (time, &keys)).map_err(ExecuteError::Base)?.unwrap_or_default(),
         });
     }
-    match apply_signed(Signed { record, id, keys }, &context, view).map(Judgement::into_applied) {
+    let (heading, body) = (Heading::of(record), Value::Object(record.body.clone()).to_string());
+    match apply_signed(Signed { record: &heading, body: RawBody(&body), id, keys }, &context, view)
+        .map(Judgement::into_applied)
+    {
         Ok(applied) => Ok(Ok(applied)),
         Err(ApplyError::Refused(refusal)) => Ok(Err(*refusal)),
         Err(ApplyError::View(error)) => Err(ExecuteError::Base(error)),

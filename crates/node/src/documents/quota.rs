@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{
-    record::{Name, Record},
+    record::{Name, raw::Heading},
     subject::Subject,
 };
 use plenary_procedure::{
@@ -44,10 +44,12 @@ impl QuotaUsage {
 }
 
 /// The owner of the documents that a record names; none if they are the group's own.
-pub(crate) fn owner(view: &View<'_>, record: &Record) -> Result<Option<Name>, StoreError> {
-    let Some(signer) = record.signers.first().filter(|_| !readable::is_of_office(record)) else { return Ok(None) };
-    let subject = record.group.as_ref().map(|group| format!("{group}/participant/{}", signer.who));
-    let subject = subject.and_then(|subject| Subject::parse(&subject));
+pub(crate) fn owner(view: &View<'_>, record: &Heading) -> Result<Option<Name>, StoreError> {
+    let Some(signer) = record.signers.first().filter(|_| !readable::is_of_office(&record.signers)) else {
+        return Ok(None);
+    };
+    let in_group = |group: &Name| Subject::concat([group.as_str(), "/participant/", signer.who.as_str()]);
+    let subject = record.group.as_ref().and_then(in_group);
     let person = subject.map(|subject| view.state(&subject)).transpose()?.flatten().and_then(Participant::take);
     let organization = person.and_then(|person| person.organization).map(|organization| organization.0);
     Ok(Some(organization.unwrap_or_else(|| signer.who.clone())))

@@ -49,7 +49,7 @@ struct BlockRecords {
 impl BlockRecords {
     fn begin(block: &Block, mempool: &Mempool, verifiers: &Verifiers) -> Self {
         // An id does not cover signatures.
-        let find = |bytes: &Vec<u8>| mempool.get(&id_of(bytes)).filter(|it| it.file().bytes() == bytes).cloned();
+        let find = |bytes: &Vec<u8>| mempool.get(&id_of(bytes)).filter(|it| it.raw().bytes() == bytes).cloned();
         let waiting: Vec<_> = block.records.iter().map(find).collect();
         let others = block.records.iter().zip(&waiting).filter(|(_, found)| found.is_none());
         let others = Batch::of(others.map(|(bytes, _)| bytes.clone()));
@@ -212,7 +212,7 @@ impl BlockExecutor {
         }
         // A block may be here before its records; they are on their way, and are verified once.
         BlockRecords::begin(block, mempool, &self.verifiers).finish(|record| {
-            if mempool.has_room_for_others(record.file()) && self.shared.holds_back(record.file()).is_none() {
+            if mempool.has_room_for_others(record.raw()) && self.shared.holds_back(record.raw()).is_none() {
                 // It may wait already under other signatures.
                 mempool.insert(record.clone(), block.header.height).ok();
             }

@@ -62,16 +62,16 @@ pub(crate) fn leaves_out<B: Base>(
     let much_younger = youngest.saturating_add(BLOCKS_YOUNGER).saturating_add(1);
     let blocks = if room == 0 { BLOCKS_UNTIL_OVERDUE.max(much_younger) } else { BLOCKS_UNTIL_OVERDUE };
     let is_passed_over = |record: &&VerifiedRecord| {
-        let id = record.file().id();
+        let id = record.raw().id();
         let is_older = much_younger <= mempool.waited(&id, height);
-        !delta.records.contains_key(&id) && (is_older || record.file().bytes().len() <= room)
+        !delta.records.contains_key(&id) && (is_older || record.raw().bytes().len() <= room)
     };
     if !mempool.overdue(height, blocks, enough).any(|record| is_passed_over(&record)) {
         return Ok(false);
     }
     let mut bytes = 0_usize;
     let overdue = mempool.overdue(height, BLOCKS_UNTIL_OVERDUE, enough).take_while(|record| {
-        bytes = bytes.saturating_add(record.file().bytes().len());
+        bytes = bytes.saturating_add(record.raw().bytes().len());
         bytes <= bytes_max
     });
     let mut trial = Trial::open(ledger, base, block.header.time)?;

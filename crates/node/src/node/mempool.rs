@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_core::{Digest, Height, Moment, Name, RecordFile, VerifiedRecord};
+use plenary_core::{Digest, Height, Moment, Name, RawRecord, VerifiedRecord};
 use plenary_net::PeerName;
 use thiserror::Error;
 
@@ -81,16 +81,16 @@ pub(crate) struct Mempool {
 impl Mempool {
     /// Lets a record wait that came in while `height` was to be decided.
     pub(crate) fn insert(&mut self, record: VerifiedRecord, height: Height) -> Result<(), MempoolError> {
-        let id = record.file().id();
+        let id = record.raw().id();
         if self.records.contains_key(&id) {
             return Err(MempoolError::Already);
         }
-        let bytes = self.bytes.saturating_add(record.file().bytes().len());
+        let bytes = self.bytes.saturating_add(record.raw().bytes().len());
         if self.records.len() >= RECORDS_MAX || bytes > BYTES_MAX {
             return Err(MempoolError::Full);
         }
         // A record file has at least one signer, or it was not read.
-        let Some(signer) = record.file().record().signers.first().map(|signer| signer.who.clone()) else {
+        let Some(signer) = record.raw().heading().signers.first().map(|signer| signer.who.clone()) else {
             return Err(MempoolError::SignerFull);
         };
         let queue = self.queues.entry(signer.clone()).or_default();
@@ -100,7 +100,7 @@ impl Mempool {
         let arrival = self.next_arrival;
         self.next_arrival = arrival.saturating_add(1);
         queue.insert(arrival, id);
-        self.lasting = self.lasting.min(record.file().record().expires);
+        self.lasting = self.lasting.min(record.raw().heading().expires);
         self.arrivals.insert(arrival, id);
         self.records.insert(id, PendingRecord { record, signer, arrival, since: height, senders: Vec::new() });
         self.bytes = bytes;
@@ -110,8 +110,8 @@ impl Mempool {
     /// Whether a record that another node sends may wait. Half of the room, of
     /// each signer's share too, is for members who send records here, since a
     /// node may send records whose signers have no right to them.
-    pub(crate) fn has_room_for_others(&self, file: &RecordFile) -> bool {
-        let signer = file.record().signers.first().map(|signer| &signer.who);
+    pub(crate) fn has_room_for_others(&self, file: &RawRecord) -> bool {
+        let signer = file.heading().signers.first().map(|signer| &signer.who);
         let of_signer = signer.and_then(|signer| self.queues.get(signer)).map_or(0, BTreeMap::len);
         self.has_room_for_any() && of_signer < RECORDS_PER_SIGNER_MAX / 2
     }
@@ -124,7 +124,7 @@ impl Mempool {
     /// Lets a record go, if it is here.
     pub(crate) fn remove(&mut self, id: &Digest) {
         let Some(PendingRecord { record, signer, arrival, .. }) = self.records.remove(id) else { return };
-        self.bytes = self.bytes.saturating_sub(record.file().bytes().len());
+        self.bytes = self.bytes.saturating_sub(record.raw().bytes().len());
         self.arrivals.remove(&arrival);
         if let Some(queue) = self.queues.get_mut(&signer) {
             queue.remove(&arrival);
@@ -153,7 +153,7 @@ impl Mempool {
             .take_while(|pending| pending.has_waited(height, BLOCKS_UNTIL_REMINDED))
             .map(|pending| &pending.record)
             .take_while(|record| {
-                bytes = bytes.saturating_add(record.file().bytes().len()).saturating_add(8);
+                bytes = bytes.saturating_add(record.raw().bytes().len()).saturating_add(8);
                 bytes <= bytes_max
             })
             .collect()
@@ -183,12 +183,12 @@ impl Mempool {
         if time <= self.lasting {
             return Vec::new();
         }
-        let lapsed = |pending: &PendingRecord| pending.record.file().record().expires < time;
+        let lapsed = |pending: &PendingRecord| pending.record.raw().heading().expires < time;
         let ids: Vec<Digest> = self.records.iter().filter(|(_, pending)| lapsed(pending)).map(|(id, _)| *id).collect();
         for id in &ids {
             self.remove(id);
         }
-        self.lasting = self.records().map(|record| record.file().record().expires).min().unwrap_or(Moment::LAST);
+        self.lasting = self.records().map(|record| record.raw().heading().expires).min().unwrap_or(Moment::LAST);
         ids
     }
 
@@ -198,7 +198,7 @@ impl Mempool {
         let mut chosen = Vec::new();
         let mut bytes = 0_usize;
         let mut fits = |record: &VerifiedRecord| {
-            bytes = bytes.saturating_add(record.file().bytes().len());
+            bytes = bytes.saturating_add(record.raw().bytes().len());
             bytes <= bytes_max
         };
         let mut first = BTreeSet::new();
@@ -206,7 +206,7 @@ impl Mempool {
             if !fits(record) {
                 return chosen;
             }
-            first.insert(record.file().id());
+            first.insert(record.raw().id());
             chosen.push(record);
         }
         let mut queues: Vec<_> = self.queues.values().map(|queue| queue.values()).collect();
@@ -292,8 +292,8 @@ mod tests {
         for number in 0..2_500 {
             mempool.insert(record("a", number), height).unwrap();
         }
-        assert!(!mempool.has_room_for_others(record("a", 9_999).file()));
-        assert!(mempool.has_room_for_others(record("b", 0).file()));
+        assert!(!mempool.has_room_for_others(record("a", 9_999).raw()));
+        assert!(mempool.has_room_for_others(record("b", 0).raw()));
         assert!(mempool.insert(record("a", 9_999), height).is_ok(), "a member's own");
     }
 

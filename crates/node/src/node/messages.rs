@@ -215,7 +215,7 @@ impl Node {
     fn let_wait(&mut self, records: Vec<VerifiedRecord>, author: PeerName, after: Height) -> Result<(), NodeError> {
         let view = (after != self.shared.store.head().height).then(|| self.shared.store.view()).transpose()?;
         for record in records {
-            let (id, file) = (record.file().id(), record.file());
+            let (id, file) = (record.raw().id(), record.raw());
             let is_taken = view.as_ref().map(|view| view.record_index(&id)).transpose()?.flatten().is_some();
             if !is_taken
                 && self.mempool.has_room_for_others(file)

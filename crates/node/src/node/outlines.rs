@@ -139,7 +139,7 @@ impl Waiting {
 impl Outline {
     /// The proposal, if the files that wait here under these ids are the ones that the header names.
     fn filled_in(&self, mempool: &Mempool) -> Option<Proposal> {
-        let files: Vec<_> = self.records.iter().map(|id| Some(mempool.get(id)?.file())).collect::<Option<_>>()?;
+        let files: Vec<_> = self.records.iter().map(|id| Some(mempool.get(id)?.raw())).collect::<Option<_>>()?;
         let bytes: usize = files.iter().map(|file| file.bytes().len()).sum();
         let digest = Block::digest_of_files(files.iter().map(|file| file.digest()));
         if LARGE_BLOCK_BYTES_MAX < bytes || digest != self.header.records {

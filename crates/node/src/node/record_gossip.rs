@@ -45,7 +45,7 @@ impl RecordGossip {
 
     /// Has records sent with the next messages.
     pub(crate) fn add<'a>(&mut self, records: impl IntoIterator<Item = &'a VerifiedRecord>) {
-        self.outgoing.extend(records.into_iter().map(|record| record.file().bytes().to_vec()));
+        self.outgoing.extend(records.into_iter().map(|record| record.raw().bytes().to_vec()));
     }
 
     /// Whether there is enough for a message, which then waits for no more.
@@ -84,7 +84,7 @@ impl RecordGossip {
     /// Sends records once more that the others may not have; they fit into one message.
     pub(crate) fn remind(&self, records: &[&VerifiedRecord]) {
         if !records.is_empty() {
-            self.publish(records.iter().map(|record| record.file().bytes().to_vec()).collect());
+            self.publish(records.iter().map(|record| record.raw().bytes().to_vec()).collect());
         }
     }
 

@@ -13,7 +13,7 @@ use std::{
     thread,
 };
 
-use plenary_core::{RecordError, RecordFile, VerifiedRecord};
+use plenary_core::{RawRecord, RecordError, VerifiedRecord};
 use tokio::sync::Notify;
 
 use crate::{
@@ -64,7 +64,7 @@ impl Batch {
 }
 
 fn verify(bytes: &[u8]) -> Verified {
-    RecordFile::parse(bytes)?.verify()
+    RawRecord::parse(bytes)?.verify()
 }
 
 /// The workers, which end when the last of these is dropped.

@@ -5,7 +5,7 @@
 //! validator has said something.
 
 use plenary_consensus::Participation;
-use plenary_core::{Clock, Moment, RecordFile};
+use plenary_core::{Clock, Moment, RawRecord};
 use plenary_procedure::{
     execute,
     record::{RecordRefusal, RecordType, Refusal, ValidatorRefusal},
@@ -28,13 +28,13 @@ impl Shared {
     }
 
     /// Why `record` cannot wait for a block yet, although the rules may take it.
-    pub(crate) fn holds_back(&self, record: &RecordFile) -> Option<Refusal> {
+    pub(crate) fn holds_back(&self, record: &RawRecord) -> Option<Refusal> {
         // Older programs cannot read a passkey's signature, and would cut off the node that passes it on.
         let has_passkey = record.signatures().iter().any(|signature| signature.key().passkey().is_some());
         if has_passkey && execute::activations(&self.store.view().ok()?).ok()?.is_none() {
             return Some(RecordRefusal::PasskeyTooEarly.into());
         }
-        if record.record().record_type != RecordType::RULES_ACTIVATE.as_str() {
+        if record.heading().record_type != RecordType::RULES_ACTIVATE.as_str() {
             return None;
         }
         let validators = self.without(&self.status.get(), |_| true);

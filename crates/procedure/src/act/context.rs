@@ -1,10 +1,14 @@
 //! What is the same for all records of a block, what one record does, and what an earlier one did.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::OnceLock};
 
 use plenary_core::{Digest, FindingLine, Height, Moment, Outcome, RecordEntry, RecordFile, Subject};
 
-use crate::{state::SubjectState, values::Edition};
+use crate::{
+    record::RecordRefusal,
+    state::SubjectState,
+    values::{Edition, Text, Title},
+};
 
 /// What is the same for all records of a block.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -40,16 +44,26 @@ pub struct Applied {
     pub reads: BTreeSet<Subject>,
 }
 
+/// The title and the edition of a group's terms.
+pub(crate) type Terms = (Text<Title>, Text<Title>);
+
 /// The entry of a record that was taken.
 #[derive(Clone, Debug)]
 pub struct ReadEntry {
     pub(crate) file: RecordFile,
     pub(crate) outcome: Outcome,
+    /// If it binds a rule set: its terms, which every record of the group cites.
+    pub(crate) terms: OnceLock<Result<Terms, RecordRefusal>>,
 }
 
 impl ReadEntry {
-    pub(crate) fn of(entry: &[u8]) -> Option<Self> {
+    /// Reads an entry; none if it is no record's.
+    pub fn of(entry: &[u8]) -> Option<Self> {
         let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
-        Some(Self { file: RecordFile::parse(file).ok()?, outcome: Outcome::from_line(outcome).ok()? })
+        Some(Self {
+            file: RecordFile::parse(file).ok()?,
+            outcome: Outcome::from_line(outcome).ok()?,
+            terms: OnceLock::new(),
+        })
     }
 }

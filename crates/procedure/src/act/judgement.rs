@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use plenary_core::{Finding, FindingLine, JsonError, Subject, entry::OutcomeWriter};
+use plenary_core::{Finding, FindingLine, JsonError, Subject, SubjectKey, entry::OutcomeWriter};
 use serde_json::Value;
 
 use crate::{
@@ -18,7 +18,7 @@ pub(crate) struct Judgement {
     /// The subjects whose chains the record joins, in order.
     pub(super) subjects: Vec<Subject>,
     /// What was read or written. What stays as it is, is shared with the view that it was read from.
-    pub(super) states: BTreeMap<Subject, Option<Arc<SubjectState>>>,
+    pub(super) states: BTreeMap<SubjectKey, Option<Arc<SubjectState>>>,
 }
 
 /// A finding.
@@ -59,7 +59,7 @@ impl Judgement {
 
     /// The subjects whose chains the record joins, with their states after it.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (&Subject, &Arc<SubjectState>)> {
-        self.subjects.iter().filter_map(|subject| Some((subject, self.states.get(subject)?.as_ref()?)))
+        self.subjects.iter().filter_map(|subject| Some((subject, self.states.get(&SubjectKey::of(subject))?.as_ref()?)))
     }
 
     pub(crate) fn into_applied(self) -> Applied {
@@ -68,7 +68,7 @@ impl Judgement {
             number: self.number,
             findings: self.findings.into_iter().map(Found::into_line).collect(),
             subjects: self.subjects,
-            reads: self.states.into_keys().collect(),
+            reads: self.states.into_keys().map(SubjectKey::into_subject).collect(),
         }
     }
 }

@@ -1,9 +1,14 @@
 //! A block in the making: each record is taken or refused, and in the end all roots follow.
 
-use std::{cell::RefCell, collections::BTreeMap, sync::Arc};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, btree_map::Entry},
+    sync::Arc,
+};
 
 use plenary_core::{
-    Chain, Digest, EntryError, JsonError, Name, RecordEntry, Seal, Subject, Tree, TreeError, VerifiedRecord, merkle,
+    Chain, Digest, EntryError, JsonError, Name, RecordEntry, Seal, Subject, SubjectKey, Tree, TreeError,
+    VerifiedRecord, merkle,
 };
 
 use super::{Base, Delta, ExecuteError, Head, LogNodes, Slot, SlotNodes};
@@ -25,12 +30,18 @@ pub(super) struct Execution<'a, B: Base> {
     log: Tree<LogNodes<'a, B>>,
     /// Subjects that have a slot, those that the block gives one among them.
     slots_given: u64,
-    changed: BTreeMap<Subject, (Slot, Arc<SubjectState>)>,
-    /// What the base says of subjects that were read: records of one block mostly read the same.
-    read: RefCell<BTreeMap<Subject, Option<Arc<SubjectState>>>>,
+    /// The subjects that were read or changed: records of one block mostly read the same.
+    known: RefCell<BTreeMap<SubjectKey, Known>>,
     /// The same of entries: each record of a group reads that of its rule set.
     read_entries: RefCell<BTreeMap<Digest, Arc<ReadEntry>>>,
     records: BTreeMap<Digest, u64>,
+}
+
+/// A subject as the block has left it so far.
+struct Known {
+    state: Option<Arc<SubjectState>>,
+    /// Its slot, once the block has changed it.
+    changed: Option<Slot>,
 }
 
 /// What a record would do to the ledger.
@@ -47,15 +58,12 @@ impl<B: Base> View for Execution<'_, B> {
     }
 
     fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Self::Error> {
-        if let Some((_, state)) = self.changed.get(subject) {
-            return Ok(Some(Arc::clone(state)));
-        }
-        if let Some(state) = self.read.borrow().get(subject) {
-            return Ok(state.clone());
-        }
-        let state = self.base.shared_state(subject)?;
-        self.read.borrow_mut().insert(subject.clone(), state.clone());
-        Ok(state)
+        Ok(match self.known.borrow_mut().entry(SubjectKey::of(subject)) {
+            Entry::Occupied(known) => known.get().state.clone(),
+            Entry::Vacant(new) => {
+                new.insert(Known { state: self.base.shared_state(subject)?, changed: None }).state.clone()
+            }
+        })
     }
 
     fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Self::Error> {
@@ -73,7 +81,11 @@ impl<B: Base> View for Execution<'_, B> {
             return Ok(Some(Arc::clone(entry)));
         }
         // What is not there may be taken later in this block.
-        let entry = self.entry(record)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new);
+        let entry = match self.index_of(record)? {
+            Some(index) if index < self.first => self.base.shared_entry(index)?,
+            Some(_) => self.entry(record)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new),
+            None => None,
+        };
         self.read_entries.borrow_mut().extend(entry.clone().map(|entry| (*record, entry)));
         Ok(entry)
     }
@@ -92,8 +104,7 @@ impl<'a, B: Base> Execution<'a, B> {
             entries: Vec::new(),
             log: Tree::open(LogNodes(base), head.log.size),
             slots_given: head.slots.size,
-            changed: BTreeMap::new(),
-            read: RefCell::default(),
+            known: RefCell::default(),
             read_entries: RefCell::default(),
             records: BTreeMap::new(),
         }
@@ -109,10 +120,8 @@ impl<'a, B: Base> Execution<'a, B> {
 
     /// A subject's slot, as this block has changed it so far.
     fn slot_of(&self, subject: &Subject) -> Result<Option<Slot>, B::Error> {
-        match self.changed.get(subject) {
-            Some((slot, _)) => Ok(Some(*slot)),
-            None => self.base.slot(subject),
-        }
+        let changed = self.known.borrow().get(&SubjectKey::of(subject)).and_then(|known| known.changed);
+        changed.map_or_else(|| self.base.slot(subject), |slot| Ok(Some(slot)))
     }
 
     /// The validators as the block leaves them, which tell its epoch: a change is in force two blocks later, but
@@ -131,7 +140,7 @@ impl<'a, B: Base> Execution<'a, B> {
             Ok(judged) => judged,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        self.records.insert(record.file().id(), self.log.size());
+        self.records.insert(record.raw().id(), self.log.size());
         self.append(entry, judgement.changes())?;
         Ok(Ok(()))
     }
@@ -142,11 +151,11 @@ impl<'a, B: Base> Execution<'a, B> {
         record: &VerifiedRecord,
         context: &Context,
     ) -> Result<Result<Judged, Refusal>, ExecuteError<B::Error>> {
-        let id = record.file().id();
+        let id = record.raw().id();
         if self.index_of(&id).map_err(ExecuteError::Base)?.is_some() {
             return Ok(Err(RecordRefusal::SameRecord(id).into()));
         }
-        let judgement = match apply::apply_in_block(record.file(), context, self) {
+        let judgement = match apply::apply_in_block(record.raw(), context, self) {
             Ok(judgement) => judgement,
             Err(ApplyError::Refused(refusal)) => return Ok(Err(*refusal)),
             Err(ApplyError::View(error)) => return Err(ExecuteError::Base(error)),
@@ -158,7 +167,7 @@ impl<'a, B: Base> Execution<'a, B> {
             return Ok(Err(RecordRefusal::Full(subject.clone()).into()));
         }
         let entry = judgement.outcome(context).map_err(|_: JsonError| ()).and_then(|line| {
-            RecordEntry { file: record.file().bytes(), outcome: &line }.join().map_err(|_: EntryError| ())
+            RecordEntry { file: record.raw().bytes(), outcome: &line }.join().map_err(|_: EntryError| ())
         });
         Ok(match entry {
             Ok(entry) => Ok(Judged { entry, judgement }),
@@ -168,10 +177,7 @@ impl<'a, B: Base> Execution<'a, B> {
 
     /// Whether `subject` is in this state already, as it is where a record only joins its chain.
     fn has(&self, subject: &Subject, state: &Arc<SubjectState>) -> bool {
-        match self.changed.get(subject) {
-            Some((_, present)) => present == state,
-            None => self.read.borrow().get(subject).is_some_and(|read| read.as_ref() == Some(state)),
-        }
+        self.known.borrow().get(&SubjectKey::of(subject)).is_some_and(|known| known.state.as_ref() == Some(state))
     }
 
     /// Appends an entry, which joins the chains of these subjects and leaves them in these states.
@@ -184,23 +190,29 @@ impl<'a, B: Base> Execution<'a, B> {
         self.log.append(leaf).map_err(unsound)?;
         self.entries.push(entry);
         for (subject, state) in changes {
-            let slot = self.slot_of(subject).map_err(ExecuteError::Base)?;
+            let known = self.known.get_mut().entry(SubjectKey::of(subject));
+            let known = known.or_insert(Known { state: None, changed: None });
+            let slot = known.changed.map_or_else(|| self.base.slot(subject), |slot| Ok(Some(slot)));
+            let slot = slot.map_err(ExecuteError::Base)?;
             let before = slot.map_or_else(Chain::default, |slot| slot.chain);
             let chain = before.with(&leaf).ok_or(ExecuteError::Unsound("a subject's chain is full"))?;
             let index = slot.map_or(self.slots_given, |slot| slot.index);
             if slot.is_none() {
                 self.slots_given = index.checked_add(1).ok_or(ExecuteError::Unsound("a tree is full"))?;
             }
-            self.changed.insert(subject.clone(), (Slot { index, chain }, Arc::clone(state)));
+            *known = Known { state: Some(Arc::clone(state)), changed: Some(Slot { index, chain }) };
         }
         Ok(())
     }
 
     /// The tree of slots after the block, from one of `size`: a slot that many records touch is hashed once.
-    fn slot_tree(&self, size: u64) -> Result<Tree<SlotNodes<'a, B>>, ExecuteError<B::Error>> {
+    fn slot_tree(
+        &self,
+        size: u64,
+        changed: &BTreeMap<Subject, Slot>,
+    ) -> Result<Tree<SlotNodes<'a, B>>, ExecuteError<B::Error>> {
         let mut tree = Tree::open(SlotNodes(self.base), size);
-        let mut slots: Vec<(&Subject, &Slot)> =
-            self.changed.iter().map(|(subject, (slot, _))| (subject, slot)).collect();
+        let mut slots = Vec::from_iter(changed);
         slots.sort_unstable_by_key(|(_, slot)| slot.index);
         for (subject, slot) in slots {
             let leaf = merkle::leaf_hash(&slot.chain.slot_leaf(subject));
@@ -216,7 +228,12 @@ impl<'a, B: Base> Execution<'a, B> {
     /// Closes the block with its seal. `at` tells height and time; the name of
     /// the block is not known yet, since its header names the roots found here.
     pub(super) fn close(mut self, at: Head, proposer: Option<Name>) -> Result<Delta, ExecuteError<B::Error>> {
-        let slot_tree = self.slot_tree(at.slots.size)?;
+        let mut changed: Vec<_> = (self.known.take().into_iter())
+            .filter_map(|(key, known)| Some((key.into_subject(), known.changed?, known.state?)))
+            .collect();
+        changed.sort_unstable_by(|(one, ..), (other, ..)| one.cmp(other));
+        let changed_slots = changed.iter().map(|(subject, slot, _)| (subject.clone(), *slot)).collect();
+        let slot_tree = self.slot_tree(at.slots.size, &changed_slots)?;
         let slots = slot_tree.head().map_err(unsound)?;
         let slot_nodes = slot_tree.into_changes();
         let seal = Seal {
@@ -240,12 +257,8 @@ impl<'a, B: Base> Execution<'a, B> {
             entries: self.entries,
             log_nodes: self.log.into_changes(),
             slot_nodes,
-            slots: self.changed.iter().map(|(subject, (slot, _))| (subject.clone(), *slot)).collect(),
-            states: self
-                .changed
-                .into_iter()
-                .map(|(subject, (_, state))| (subject, Arc::unwrap_or_clone(state)))
-                .collect(),
+            slots: changed_slots,
+            states: changed.into_iter().map(|(subject, _, state)| (subject, Arc::unwrap_or_clone(state))).collect(),
             records: self.records,
         })
     }

@@ -216,7 +216,7 @@ fn one_unacceptable_record_refuses_the_block() {
     assert_eq!(refusal(&ledger, &base, &block, &[&a, &a]), BlockRefusal::Records);
     block.header.records = Block::digest_of(&block.records);
     let refused = RecordRefusal::SameRecord(a.file().id()).into();
-    let expected = BlockRefusal::Record { id: a.file().id(), refusal: refused };
+    let expected = BlockRefusal::Record { id: a.file().id(), refusal: Box::new(refused) };
     assert_eq!(refusal(&ledger, &base, &block, &[&a, &a]), expected);
 }
 

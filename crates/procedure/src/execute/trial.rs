@@ -57,7 +57,7 @@ impl<'a, B: Base> Trial<'a, B> {
     ///
     /// A replay ledger takes its time from the records: one that is signed later than `now` would end it.
     fn time(&self, record: &VerifiedRecord) -> Result<Moment, Refusal> {
-        let signed = record.file().record().signed;
+        let signed = record.raw().heading().signed;
         match self.ledger.genesis().clock {
             Clock::Wall => Ok(self.now.max(self.parent.plus_ms(1))),
             Clock::Replay if self.now < signed => Err(RecordRefusal::SignedLater { signed, time: self.now }.into()),

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    act::{Act, Stop, definition::record_types},
+    act::{Act, Stop, context::Terms, definition::record_types},
     group::ruleset::RulesetBind,
     record::{GroupRefusal, RecordType, misstated},
     rules::{citation::Citations, rule::Rule},
@@ -67,8 +67,12 @@ fn annex(act: &mut Act<'_>) -> Result<(), Stop> {
 
 /// The citations of a group whose rule set has this record and this body.
 pub fn citations(record: Text<Digest>, bound: RulesetBind, annex: Annex) -> Citations {
+    cited(record, (bound.title, bound.edition), annex)
+}
+
+fn cited(record: Text<Digest>, (title, edition): Terms, annex: Annex) -> Citations {
     let clauses = if annex.ruleset == Some(record) { annex.clauses } else { BTreeMap::new() };
-    Citations::Terms { title: bound.title, edition: bound.edition, clauses }
+    Citations::Terms { title, edition, clauses }
 }
 
 /// Has a record of a group judged in the words of that group's terms.
@@ -76,7 +80,9 @@ pub(crate) fn cite(act: &mut Act<'_>) -> Result<(), Stop> {
     let ruleset = act.group().ok().map(|group| group.ruleset).filter(|_| act.since(Edition::Two));
     if let Some(record) = ruleset {
         let taken = act.entry(&record.0, &act.subject("ruleset")?)?;
-        act.citations = citations(record, RecordType::RULESET.read(&taken.file.record().body)?, act.annex()?);
+        let bound = || RecordType::RULESET.read::<RulesetBind>(&taken.file.record().body);
+        let terms = taken.terms.get_or_init(|| bound().map(|bound| (bound.title, bound.edition))).clone()?;
+        act.citations = cited(record, terms, act.annex()?);
     }
     Ok(())
 }

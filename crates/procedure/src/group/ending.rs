@@ -3,7 +3,6 @@
 use plenary_core::entry::Finding;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::{
     act::{Act, Stop, Taken, definition::record_types},
@@ -178,7 +177,6 @@ pub(crate) fn check(act: &mut Act<'_>) -> Result<(), Stop> {
 
 /// Texts are still redacted and people still ask, so somebody answers for their data, also somebody new.
 fn is_for_privacy(act: &Act<'_>) -> bool {
-    let names_officer =
-        act.record().body.get("role").and_then(Value::as_str) == Some(Capacity::PrivacyOfficer.as_str());
-    names_officer && [RecordType::ROLE_APPOINT, RecordType::ROLE_END].contains(&act.record_type())
+    [RecordType::ROLE_APPOINT, RecordType::ROLE_END].contains(&act.record_type())
+        && act.field("role").as_deref() == Some(Capacity::PrivacyOfficer.as_str())
 }

@@ -10,7 +10,7 @@ use crate::{
 };
 
 pub(crate) fn subject(act: &Act<'_>, pid: &Pid) -> Result<Subject, Stop> {
-    act.subject(&format!("participant/{pid}/leave"))
+    act.subject_of(&["participant/", pid.as_name().as_str(), "/leave"])
 }
 
 /// The last time that somebody left.

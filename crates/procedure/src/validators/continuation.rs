@@ -10,7 +10,7 @@ use plenary_core::{
     genesis::{Continuation, Genesis},
     hash::Digest,
     policy::Policy,
-    record::{Record, Signer},
+    record::{Record, Signer, raw::Heading},
     time::Moment,
 };
 use schemars::JsonSchema;
@@ -23,6 +23,7 @@ use crate::{
         definition::{Definition, record_types},
     },
     record::{
+        body::RawBody,
         record_type::RecordType,
         refusal::{Refusal, record::RecordRefusal, validators::ValidatorRefusal},
     },
@@ -43,16 +44,14 @@ pub struct LedgerContinue {
     pub genesis: String,
 }
 
-/// The ledger that a genesis line in such a record founds, and the line.
-fn founded(record: &Record) -> Option<(Digest, &str)> {
-    let line =
-        record.body.get("genesis")?.as_str().filter(|_| record.record_type == RecordType::LEDGER_CONTINUE.as_str())?;
-    Some((Genesis::ledger(line.as_bytes()), line))
+/// Whether a record of this type, with this genesis line in it, begins `ledger`.
+fn founds(record_type: &str, line: &str, ledger: &Digest) -> bool {
+    record_type == RecordType::LEDGER_CONTINUE.as_str() && Genesis::ledger(line.as_bytes()) == *ledger
 }
 
 /// The definition of the type, where `record` stands in the one block that may hold it.
-pub(crate) fn definition(record: &Record, context: &Context) -> Option<&'static Definition> {
-    let (_, line) = founded(record).filter(|(ledger, _)| *ledger == context.ledger)?;
+pub(crate) fn definition((record, body): (&Heading, RawBody<'_>), context: &Context) -> Option<&'static Definition> {
+    let line = body.text("genesis").filter(|line| founds(&record.record_type, line, &context.ledger))?;
     let continuation = Continuation::of_line(line.as_bytes()).ok()??;
     let before = continuation.ledgers.last()?;
     TYPES.first().filter(|_| before.height.next() == Some(context.height))
@@ -81,7 +80,7 @@ impl LedgerContinue {
 
     /// The genesis line in `record`, if it begins the ledger with this identity.
     pub fn line_of<'r>(record: &'r Record, ledger: &Digest) -> Option<&'r str> {
-        founded(record).filter(|(found, _)| found == ledger).map(|(_, line)| line)
+        record.body.get("genesis")?.as_str().filter(|line| founds(&record.record_type, line, ledger))
     }
 }
 

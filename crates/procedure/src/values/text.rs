@@ -1,6 +1,6 @@
 //! Values that are written as text: in a record's body, in state, and in findings.
 
-use std::{borrow::Cow, fmt, marker::PhantomData, str};
+use std::{borrow::Cow, fmt, marker::PhantomData, str, sync::Arc};
 
 use plenary_core::{CosignerKey, Date, Digest, LogKey, MemberKey, Moment, Name, Subject, note};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
@@ -269,7 +269,7 @@ impl Spelled for Pid {
 /// One to sixteen letters, digits and full stops, without `-`, which separates
 /// the parts of the numbers that the ledger gives (`D1.1-C1`).
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Label(String);
+pub struct Label(Arc<str>);
 
 impl Label {
     /// The longest label, in bytes.
@@ -280,7 +280,7 @@ impl Label {
         let is_label = (1..=Self::BYTES_MAX).contains(&text.len())
             && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.')
             && text.bytes().next().is_some_and(|byte| byte.is_ascii_alphanumeric());
-        is_label.then(|| Self(text.to_owned()))
+        is_label.then(|| Self(text.into()))
     }
 
     /// The label.
@@ -307,7 +307,7 @@ impl Spelled for Label {
 
 /// A number that the ledger gave, such as `DLT-I-001`, `D1.1-C1` or `D1.1-OBJ-1`.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Number(String);
+pub struct Number(Arc<str>);
 
 impl Number {
     /// The longest number, in bytes.
@@ -317,7 +317,7 @@ impl Number {
     pub fn parse(text: &str) -> Option<Self> {
         let is_number = (1..=Self::BYTES_MAX).contains(&text.len())
             && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'));
-        is_number.then(|| Self(text.to_owned()))
+        is_number.then(|| Self(text.into()))
     }
 
     /// The number.
@@ -344,7 +344,7 @@ impl Spelled for Number {
 
 /// A title, a place or another short public text that names no person.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub struct Title(String);
+pub struct Title(Arc<str>);
 
 impl Title {
     /// The longest title, in bytes.
@@ -353,7 +353,7 @@ impl Title {
     /// Reads one line of 1 to 240 bytes.
     pub fn parse(text: &str) -> Option<Self> {
         let is_title = (1..=Self::BYTES_MAX).contains(&text.len()) && !text.contains('\n') && text.trim() == text;
-        is_title.then(|| Self(text.to_owned()))
+        is_title.then(|| Self(text.into()))
     }
 
     /// The text.

@@ -103,7 +103,7 @@ impl Readable {
             visibility,
             group: record.group.clone(),
             of: record.signers.iter().map(|signer| signer.who.clone()).chain(author).collect(),
-            is_reader_s: is_signed_in(&record, &READERS),
+            is_reader_s: is_signed_in(&record.signers, &READERS),
             has_names: record_type.about().is_restricted
                 || (record_type == RecordType::DOCUMENT_REDACT && record.body.contains_key("named_by")),
         }))
@@ -120,13 +120,13 @@ pub fn are_lists_apart(view: &dyn View) -> Result<bool, Fault> {
 }
 
 /// Whether an office of the group signed a record, and not members alone.
-pub fn is_of_office(record: &Record) -> bool {
-    is_signed_in(record, &READERS) || is_signed_in(record, &[Capacity::Editor])
+pub fn is_of_office(signers: &[Signer]) -> bool {
+    is_signed_in(signers, &READERS) || is_signed_in(signers, &[Capacity::Editor])
 }
 
-fn is_signed_in(record: &Record, offices: &[Capacity]) -> bool {
+fn is_signed_in(signers: &[Signer], offices: &[Capacity]) -> bool {
     let is_in = |signer: &Signer| Capacity::parse(signer.role.as_str()).is_some_and(|role| offices.contains(&role));
-    record.signers.iter().any(is_in)
+    signers.iter().any(is_in)
 }
 
 /// What the contribution, document or redacted file says that a record is about; the strictest of several.

@@ -213,7 +213,7 @@ impl Follower {
                 self.next = after_own(view, self.next, &entry)?.min(size);
                 continue;
             };
-            let record = record_line(self.next, &file, outcome);
+            let record = record_line(self.next, file.raw(), outcome);
             if self.filter.admits(view, file.record(), &record)? {
                 // The first one always fits.
                 match room.checked_sub(entry.len()) {

@@ -142,7 +142,7 @@ impl Graph<'_> {
             return Ok(());
         }
         let Some((file, outcome)) = read_entry(&entry) else { return Ok(()) };
-        let line = record_line(index, &file, outcome);
+        let line = record_line(index, file.raw(), outcome);
         let body = &file.record().body;
         let Some(part) = self.part(&line, body) else { return Ok(()) };
         for number in texts(body, "taken") {

@@ -1,6 +1,8 @@
 //! Records: their methods, and how each is told.
 
-use plenary_core::{Digest, Finding, FindingLine, Outcome, RecordEntry, RecordFile, Signer, Subject, record::line_of};
+use plenary_core::{
+    Digest, Finding, FindingLine, Outcome, RawRecord, RecordEntry, RecordFile, Signer, Subject, record::line_of,
+};
 use plenary_procedure::record::RecordType;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -168,7 +170,7 @@ pub(crate) fn record(view: &dyn View, arguments: &Arguments) -> Result<Record, F
         body: record.body.clone(),
         file: text(file.bytes().to_vec())?,
         outcome: text(outcome_line)?,
-        line: record_line(index, &file, outcome),
+        line: record_line(index, file.raw(), outcome),
     })
 }
 
@@ -214,13 +216,18 @@ pub(crate) fn list_latest(view: &dyn View, arguments: &Arguments) -> Result<Page
 pub(crate) fn line_at(view: &dyn View, index: u64) -> Result<Option<RecordLine>, Fault> {
     let unsound = || Fault::new(Reason::INTERNAL, "an entry within the log cannot be found");
     let entry = view.entry(index)?.ok_or_else(unsound)?;
-    Ok(read_entry(&entry).map(|(file, outcome)| record_line(index, &file, outcome)))
+    Ok(read_raw(&entry).map(|(file, outcome)| record_line(index, &file, outcome)))
 }
 
 /// Reads a record's entry; none if the entry is the ledger's own.
 pub(crate) fn read_entry(entry: &[u8]) -> Option<(RecordFile, Outcome)> {
+    read_raw(entry).map(|(file, outcome)| (file.into(), outcome))
+}
+
+/// The same for who does not look into the body.
+fn read_raw(entry: &[u8]) -> Option<(RawRecord, Outcome)> {
     let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
-    Some((RecordFile::parse(file).ok()?, Outcome::from_line(outcome).ok()?))
+    Some((RawRecord::parse(file).ok()?, Outcome::from_line(outcome).ok()?))
 }
 
 /// Whether an entry is that of a position, of which a call may have thousands.
@@ -233,8 +240,8 @@ pub fn is_position(entry: &[u8]) -> bool {
 }
 
 /// A record as lists show it.
-pub(crate) fn record_line(index: u64, file: &RecordFile, outcome: Outcome) -> RecordLine {
-    let record = file.record();
+pub(crate) fn record_line(index: u64, file: &RawRecord, outcome: Outcome) -> RecordLine {
+    let record = file.heading();
     RecordLine {
         index: Number(index),
         id: Hash(file.id()),

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use plenary_core::{Digest, RecordFile, VerifiedRecord};
+use plenary_core::{Digest, RawRecord, VerifiedRecord};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
@@ -100,8 +100,9 @@ pub(crate) fn submit(context: Context, arguments: Arguments) -> Reply<Submission
             state @ (view::Submission::Unknown | view::Submission::Pending) => {
                 submission_answer(context.view.as_ref(), Hash(id), state)
             }
+            // A block ends the wait of many at once, and a thread for each would cost more than their answers.
             state @ view::Submission::Final { .. } => {
-                context.read(move |view| submission_answer(view, Hash(id), state)).await
+                context.check(move |view| submission_answer(view, Hash(id), state)).await
             }
         }
     })
@@ -109,7 +110,7 @@ pub(crate) fn submit(context: Context, arguments: Arguments) -> Reply<Submission
 
 /// Reads and verifies a record that the ledger does not have yet.
 pub(crate) fn look_at(view: &dyn View, text: &str) -> Result<Look, Fault> {
-    let file = RecordFile::parse(text.as_bytes())?;
+    let file = RawRecord::parse(text.as_bytes())?;
     let id = file.id();
     match view.record_index(&id)? {
         Some(index) => Ok((id, Some(index), None)),

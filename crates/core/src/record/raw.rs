@@ -1,0 +1,230 @@
+//! Record files as nodes hold them until their block: read in one pass, with the body left as its text.
+//!
+//! A tree of a body takes some twenty allocations, which have left the processor's caches when the block comes. The
+//! rules read the body straight into the struct of its type instead.
+
+use std::ops::Range;
+
+use super::{
+    FILE_BYTES_MAX, NAMESPACE, Name, Record, RecordError, SIGNERS_MAX, Signer, VerifiedRecord, is_valid_between,
+    line_of,
+};
+use crate::{
+    hash::Digest,
+    json::{self, Object, scanner::Scanner},
+    signature::Signature,
+    time::Moment,
+};
+
+/// What stands between a line's first moment and its body.
+const BEFORE_BODY: &str = r#","body":"#;
+
+/// What the line of a record says beside its body; `Record` explains the fields.
+#[derive(Clone, Debug, Eq, PartialEq)]
+#[allow(missing_docs, reason = "they are those of `Record`")]
+pub struct Heading {
+    pub at: Moment,
+    pub expires: Moment,
+    pub group: Option<Name>,
+    pub ledger: Digest,
+    pub signed: Moment,
+    pub signers: Vec<Signer>,
+    pub record_type: String,
+}
+
+impl Heading {
+    /// That of `record`.
+    pub fn of(record: &Record) -> Self {
+        let Record { at, expires, ledger, signed, .. } = *record;
+        let (group, signers) = (record.group.clone(), record.signers.clone());
+        Self { at, expires, group, ledger, signed, signers, record_type: record.record_type.clone() }
+    }
+
+    /// Reads a usual line, and finds its body. Only what `Record::from_line` would read is read here.
+    fn scan(line: &str) -> Option<(Self, Range<usize>)> {
+        let mut scanner = Scanner::new(line);
+        let place = |scanner: &Scanner<'_>| line.len().saturating_sub(scanner.rest().len());
+        let at = Moment::parse(scanner.plain_after(r#"{"at":""#)?)?;
+        scanner.pass(BEFORE_BODY)?;
+        let begins = place(&scanner);
+        scanner.object(json::DEPTH_MAX - 1)?;
+        let body = begins..place(&scanner);
+        let expires = Moment::parse(scanner.plain_after(r#","expires":""#)?)?;
+        let group = match scanner.pass(r#","group":"#) {
+            Some(()) => Some(Name::parse(scanner.plain_after("\"")?)?),
+            None => None,
+        };
+        let ledger = Digest::parse(scanner.plain_after(r#","kind":"record","ledger":""#)?)?;
+        let signed = Moment::parse(scanner.plain_after(r#","signed":""#)?)?;
+        let mut signers = Vec::with_capacity(1);
+        scanner.list((r#","signers":["#, "]"), |scanner| {
+            let role = Name::parse(scanner.plain_after(r#"{"as":""#)?)?;
+            let signer = Signer { role, who: Name::parse(scanner.plain_after(r#","who":""#)?)? };
+            (signers.len() < SIGNERS_MAX && !signers.contains(&signer)).then(|| signers.push(signer))?;
+            scanner.pass("}")
+        })?;
+        let record_type = scanner.plain_after(r#","type":""#)?.to_owned();
+        let is_sound = scanner.rest() == ",\"v\":1}\n" && !signers.is_empty() && is_valid_between(signed, expires);
+        is_sound.then_some((Self { at, expires, group, ledger, signed, signers, record_type }, body))
+    }
+
+    /// Reads any line, or says what is wrong with it.
+    fn read(line: &[u8]) -> Result<(Self, Range<usize>), RecordError> {
+        let record = Record::from_line(line)?;
+        let begins = format!(r#"{{"at":"{}"{BEFORE_BODY}"#, record.at).len();
+        let length = json::write_line(&record.body)?.len().saturating_sub(1);
+        Ok((Self::of(&record), begins..begins.saturating_add(length)))
+    }
+}
+
+/// A record file whose form has been read; its signatures may still be wrong.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RawRecord {
+    id: Digest,
+    digest: Digest,
+    heading: Heading,
+    text: Box<str>,
+    line_bytes: usize,
+    body: Range<usize>,
+    signatures: Vec<Signature>,
+}
+
+impl RawRecord {
+    /// Reads a file, which must be exactly a line and its signatures.
+    pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
+        if bytes.len() > FILE_BYTES_MAX {
+            return Err(RecordError::TooLong(bytes.len()));
+        }
+        let (line, text) = (line_of(bytes), str::from_utf8(bytes).ok());
+        let scanned = text.and_then(|text| Heading::scan(text.get(..line.len())?));
+        let (heading, body) = scanned.map_or_else(|| Heading::read(line), Ok)?;
+        let text = text.ok_or(RecordError::Trailing)?;
+        let signatures = signatures(text.get(line.len()..).unwrap_or_default(), heading.signers.len())?;
+        let (id, digest) = Digest::of_beginning_and_whole(bytes, line.len());
+        Ok(Self { id, digest, heading, text: text.into(), line_bytes: line.len(), body, signatures })
+    }
+
+    /// Checks every signature against the key that it names.
+    ///
+    /// Whether that key is the signer's at the time is for the ledger's state to say.
+    pub fn verify(self) -> Result<VerifiedRecord, RecordError> {
+        for (number, signature) in (1..).zip(&self.signatures) {
+            signature.verify(self.line(), NAMESPACE).map_err(|error| RecordError::Signature { number, error })?;
+        }
+        Ok(VerifiedRecord::new(self))
+    }
+
+    /// The record's id: SHA-256 of its line.
+    pub const fn id(&self) -> Digest {
+        self.id
+    }
+
+    /// The SHA-256 of the whole file, by which a block's header names it.
+    pub const fn digest(&self) -> Digest {
+        self.digest
+    }
+
+    /// What the line says beside the body.
+    pub const fn heading(&self) -> &Heading {
+        &self.heading
+    }
+
+    /// The body: a canonical JSON object.
+    pub fn body(&self) -> &str {
+        self.text.get(self.body.clone()).unwrap_or_default()
+    }
+
+    /// The signed line, with its line feed.
+    pub fn line(&self) -> &[u8] {
+        self.bytes().get(..self.line_bytes).unwrap_or_default()
+    }
+
+    /// The whole file.
+    pub fn bytes(&self) -> &[u8] {
+        self.text.as_bytes()
+    }
+
+    /// The signatures, in the order of the signers.
+    pub fn signatures(&self) -> &[Signature] {
+        &self.signatures
+    }
+
+    /// All that the line says.
+    pub(super) fn to_record(&self) -> Record {
+        let Heading { at, expires, group, ledger, signed, signers, record_type } = self.heading.clone();
+        // `parse` has read it as an object.
+        let body: Object = serde_json::from_str(self.body()).unwrap_or_default();
+        Record { at, body, expires, group, ledger, signed, signers, record_type }
+    }
+}
+
+/// Reads what stands under a line with `expected` signers.
+fn signatures(mut rest: &str, expected: usize) -> Result<Vec<Signature>, RecordError> {
+    let mut signatures = Vec::with_capacity(expected);
+    while !rest.is_empty() {
+        let number = signatures.len().saturating_add(1);
+        if number > SIGNERS_MAX {
+            return Err(RecordError::SignatureCount { found: number, expected });
+        }
+        let (first, after) = Signature::split(rest).ok_or(RecordError::Trailing)?;
+        signatures.push(Signature::parse(first, NAMESPACE).map_err(|error| RecordError::Signature { number, error })?);
+        rest = after;
+    }
+    if signatures.len() != expected {
+        return Err(RecordError::SignatureCount { found: signatures.len(), expected });
+    }
+    Ok(signatures)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const BODY: &str = r#"{"a":[0,9007199254740991,true,false,{},[]],"ab":"é\n\"\\ x","b":{"c":"text","d":10}}"#;
+
+    fn line(body: &str, signers: usize) -> String {
+        let signers: Vec<String> = (0..signers).map(|at| format!(r#"{{"as":"chair","who":"a{at}"}}"#)).collect();
+        let (signers, ledger) = (signers.join(","), Digest::of(b"ledger"));
+        format!(
+            r#"{{"at":"2017-06-07T00:00:00Z","body":{body},"expires":"2017-07-07T09:30:00Z","group":"g","kind":"record","ledger":"{ledger}","signed":"2017-06-07T09:30:00.001Z","signers":[{signers}],"type":"a.b","v":1}}"#
+        ) + "\n"
+    }
+
+    /// Whether the short way reads `line`; it must then find what the long one does.
+    fn is_scanned(line: &str) -> bool {
+        let scanned = Heading::scan(line);
+        scanned.inspect(|short| assert_eq!(Ok(short), Heading::read(line.as_bytes()).as_ref(), "{line}")).is_some()
+    }
+
+    #[test]
+    fn the_short_way_reads_nothing_otherwise_than_the_long_one() {
+        let sound = line(BODY, 2);
+        assert!(is_scanned(&sound) && is_scanned(&sound.replace(r#","group":"g""#, "")));
+        let pieces = ["", "\u{301}", "\u{378}", "\u{85}", "\\u0041", "\\/", "null", ".0", "e1", "[]", ",1", ",\"b\":1"];
+        let pieces: Vec<String> = ('\0'..='\x7f').map(String::from).chain(pieces.map(String::from)).collect();
+        for (at, character) in sound.char_indices() {
+            let (before, after) = sound.split_at(at);
+            for piece in &pieces {
+                is_scanned(&[before, piece, after].concat());
+                is_scanned(&[before, piece, &after[character.len_utf8()..]].concat());
+            }
+        }
+    }
+
+    #[test]
+    fn the_short_way_has_the_same_bounds() {
+        let nested = |depth: usize| format!(r#"{{"a":{}{}}}"#, "[".repeat(depth), "]".repeat(depth));
+        assert!(is_scanned(&line(&nested(json::DEPTH_MAX - 2), SIGNERS_MAX)));
+        assert!(!is_scanned(&line(&nested(json::DEPTH_MAX - 1), 1)));
+        assert!(!is_scanned(&line(BODY, SIGNERS_MAX + 1)) && !is_scanned(&line(BODY, 0)));
+    }
+
+    #[test]
+    fn an_unusual_key_takes_the_long_way() {
+        let line = line(r#"{"a/b":1}"#, 1);
+        assert!(!is_scanned(&line));
+        assert_eq!(&line[Heading::read(line.as_bytes()).unwrap().1], r#"{"a/b":1}"#);
+        // The library reads this one as the JSON in its text.
+        assert!(!is_scanned(&line.replace(r#""a/b":1"#, r#""$serde_json::private::RawValue":"{}""#)));
+    }
+}
