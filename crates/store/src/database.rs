@@ -8,7 +8,10 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
-use rocksdb::{ColumnFamily, DB, Direction, ErrorKind, IteratorMode, Options, Snapshot, WriteBatch, checkpoint};
+use plenary_core::Digest;
+use rocksdb::{
+    ColumnFamily, DB, Direction, ErrorKind, IteratorMode, Options, ReadOptions, Snapshot, WriteBatch, checkpoint,
+};
 
 use crate::{
     error::{Cause, Error, Fault},
@@ -221,7 +224,17 @@ impl Reader<'_> {
 
     /// The values of a column from `key` on, in the order of their keys.
     pub(crate) fn walk(&self, from: &Key) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>>, Error> {
-        self.steps(from.column(), IteratorMode::From(from.bytes(), Direction::Forward))
+        let column = from.column();
+        self.steps(column, IteratorMode::From(from.bytes(), Direction::Forward), settings::walk(column))
+    }
+
+    /// The values about one document, in the order of their entries.
+    pub(crate) fn walk_document(
+        &self,
+        digest: &Digest,
+    ) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>>, Error> {
+        let first = Key::document(digest, 0);
+        self.steps(first.column(), IteratorMode::From(first.bytes(), Direction::Forward), settings::walk_document())
     }
 
     /// All values of a column, in the order of their keys.
@@ -229,21 +242,22 @@ impl Reader<'_> {
         &self,
         column: Column,
     ) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>>, Error> {
-        self.steps(column, IteratorMode::Start)
+        self.steps(column, IteratorMode::Start, settings::walk(column))
     }
 
     /// The value with the last key of a column.
     pub(crate) fn last(&self, column: Column) -> Result<Option<(Key, Vec<u8>)>, Error> {
-        self.steps(column, IteratorMode::End)?.next().transpose()
+        self.steps(column, IteratorMode::End, settings::walk(column))?.next().transpose()
     }
 
     fn steps(
         &self,
         column: Column,
         mode: IteratorMode<'_>,
-    ) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>>, Error> {
+        options: ReadOptions,
+    ) -> Result<impl Iterator<Item = Result<(Key, Vec<u8>), Error>> + use<'_>, Error> {
         self.database.check_usable()?;
-        let steps = self.snapshot.iterator_cf_opt(self.database.column(column)?, settings::walk(column), mode);
+        let steps = self.snapshot.iterator_cf_opt(self.database.column(column)?, options, mode);
         Ok(steps.map(move |step| {
             let (key, stored) = step.map_err(|error| self.read_error(&Key::found(column, &[]), &error))?;
             let key = Key::found(column, &key);

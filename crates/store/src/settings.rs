@@ -1,8 +1,9 @@
 //! How RocksDB is set, and why.
 
+use plenary_core::Digest;
 use rocksdb::{
-    BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode, LruCacheOptions, Options,
-    ReadOptions, WriteOptions,
+    BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompactionStyle, DBCompressionType, DBRecoveryMode,
+    LruCacheOptions, Options, ReadOptions, SliceTransform, WriteOptions,
 };
 
 use crate::schema::{Column, Content};
@@ -31,13 +32,26 @@ const WRITE_BUFFERS_BYTES: usize = 48 << 20;
 const WRITE_BUFFER_BYTES: usize = 16 << 20;
 
 /// The write-ahead logs together, in bytes: what a start has to replay.
-const WAL_BYTES_MAX: u64 = 64 << 20;
+const WAL_BYTES_MAX: u64 = 128 << 20;
 
 /// Open table files. The usual limit of a process is 1,024, and connections need theirs.
 const OPEN_FILES_MAX: i32 = 256;
 
 /// Threads that write out and merge; validators may have two cores.
 const BACKGROUND_JOBS: i32 = 2;
+
+/// The columns whose new keys lie all over the old ones. Merged level by level, each would be written anew whole for
+/// every few files that are added; so files are merged with those of their own size, once there are so many.
+const SCATTERED: [Column; 7] = [
+    Column::LogNodes,
+    Column::SlotNodes,
+    Column::Slots,
+    Column::States,
+    Column::Records,
+    Column::Chains,
+    Column::Documents,
+];
+const SCATTERED_FILES: i32 = 8;
 
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
 const BLOOM_BITS: f64 = 10.0;
@@ -110,9 +124,18 @@ fn settings(column: Column, cache: &Cache) -> Options {
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
     let mut options = Options::default();
+    // A document is looked for by the beginning of its keys, and most files have nothing of it.
+    if column == Column::Documents {
+        table.set_whole_key_filtering(false);
+        options.set_prefix_extractor(SliceTransform::create_fixed_prefix(size_of::<Digest>()));
+    }
     options.set_block_based_table_factory(&table);
     options.set_compression_type(compression);
     options.set_write_buffer_size(WRITE_BUFFER_BYTES);
+    if SCATTERED.contains(&column) {
+        options.set_compaction_style(DBCompactionStyle::Universal);
+        options.set_level_zero_file_num_compaction_trigger(SCATTERED_FILES);
+    }
     // Each new record, and each new subject, is looked for before it is there.
     if [Column::Records, Column::Slots, Column::States].contains(&column) {
         options.set_memtable_whole_key_filtering(true);
@@ -125,6 +148,14 @@ fn settings(column: Column, cache: &Cache) -> Options {
 pub(crate) fn walk(column: Column) -> ReadOptions {
     let mut options = ReadOptions::default();
     options.fill_cache(column != Column::Entries);
+    options.set_total_order_seek(true);
+    options
+}
+
+/// How the keys of one document are walked.
+pub(crate) fn walk_document() -> ReadOptions {
+    let mut options = ReadOptions::default();
+    options.set_prefix_same_as_start(true);
     options
 }
 

@@ -14,7 +14,7 @@ use plenary_procedure::{
 
 use crate::{
     batch,
-    cache::StateCache,
+    cache::Cache,
     database::{Change, Database, Durability},
     error::{Cause, Error, Fault},
     page::{Evidence, Mention},
@@ -31,7 +31,7 @@ pub struct Store {
     ledger: Ledger,
     /// What the last commit led to; it moves once the block is on the disk.
     head: RwLock<Tip>,
-    states: StateCache,
+    states: Cache,
     /// Held while something is written: a block must extend the head that it was checked against.
     writer: Mutex<()>,
 }
@@ -55,7 +55,7 @@ impl Store {
             database: Arc::new(database),
             ledger: ledger.clone(),
             head: RwLock::new(Tip { head: genesis.head, is_moving: false }),
-            states: StateCache::new(genesis.head.block),
+            states: Cache::new(genesis.head.block),
             writer: Mutex::new(()),
         })
     }
@@ -72,7 +72,7 @@ impl Store {
             database: Arc::new(database),
             ledger,
             head: RwLock::new(Tip { head, is_moving: false }),
-            states: StateCache::new(head.block),
+            states: Cache::new(head.block),
             writer: Mutex::new(()),
         })
     }

@@ -4,12 +4,12 @@ use std::{ops::Range, sync::Arc};
 
 use plenary_core::{Block, Digest, Header, Height, RecordEntry, Seal, Subject, TreeHead, TreeNodes, merkle};
 use plenary_procedure::{
-    execute::{Base, Head, Slot},
+    execute::{Base, Head, ReadEntry, Slot},
     state::SubjectState,
 };
 
 use crate::{
-    cache::StateCache,
+    cache::Cache,
     database::Reader,
     error::{Error, Fault},
     page::{ChainLink, Checkpoint, Entries, Evidence, Fate, Mention, PAGE_BYTES_MAX, Page},
@@ -27,7 +27,7 @@ use crate::{
 pub struct View<'a> {
     reader: Reader<'a>,
     head: Head,
-    states: Option<&'a StateCache>,
+    states: Option<&'a Cache>,
 }
 
 impl<'a> View<'a> {
@@ -41,7 +41,7 @@ impl<'a> View<'a> {
         Self { reader, head, states: None }
     }
 
-    pub(crate) fn with(self, states: &'a StateCache) -> Self {
+    pub(crate) fn with(self, states: &'a Cache) -> Self {
         Self { states: Some(states), ..self }
     }
 
@@ -217,7 +217,7 @@ impl<'a> View<'a> {
     /// So an erasure is found however often records have named the document.
     pub fn mentions(&self, digest: &Digest, limit: usize) -> Result<Vec<Mention>, Error> {
         let mut found = Vec::new();
-        for step in self.reader.walk(&Key::document(digest, 0))? {
+        for step in self.reader.walk_document(digest)? {
             let Some(mention) = mention(step?)?.filter(|mention| mention.digest == *digest) else { break };
             if found.len() < limit || mention.fate == Fate::Erased {
                 found.push(mention);
@@ -345,6 +345,14 @@ impl Base for View<'_> {
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Error> {
         // The inherent one, which comes first.
         Self::entry(self, index)
+    }
+
+    fn shared_entry(&self, index: u64) -> Result<Option<Arc<ReadEntry>>, Error> {
+        let read = || Ok(self.entry(index)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new));
+        match self.states.filter(|_| index < self.head.log.size) {
+            Some(states) => states.entry(index, read),
+            None => read(),
+        }
     }
 
     fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {

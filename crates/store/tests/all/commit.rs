@@ -1,7 +1,10 @@
 //! A block is on the disk whole, or not at all.
 
 use std::{
-    sync::atomic::{AtomicBool, Ordering},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     thread,
 };
 
@@ -9,9 +12,11 @@ use plenary_core::{
     block::{Block, BlockId, Height},
     hash::Digest,
     merkle::{self, NodeId},
+    time::Moment,
 };
 use plenary_procedure::execute::{self, Base, Delta};
 use plenary_store::{Error, Store, Verified};
+use plenary_tests::records::registration;
 use tempfile::tempdir;
 
 use crate::ledger::{GROUP, MEETING, certificate, commit, commit_many, found, ledger, next, subject};
@@ -199,4 +204,18 @@ fn of_two_proposals_the_decided_one_alone_changes_what_is_read() {
             assert_eq!((has(&before), has(&store.view().unwrap())), ([false, false], [true, false]));
         }
     }
+}
+
+#[test]
+fn an_entry_is_read_once_and_by_no_view_before_it() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    let (ledger, before) = (store.ledger(), store.view().unwrap());
+    let record = registration(ledger.id(), "university-a").verify().unwrap();
+    let proposal = execute::propose(ledger, &before, ledger.genesis().validators[0].key, Moment::LAST, &[&record]);
+    let (block, delta) = proposal.unwrap().block.unwrap();
+    store.commit(&block, &certificate(&block), &delta).unwrap();
+    let [first, again] = [(); 2].map(|()| store.view().unwrap().shared_entry(delta.first).unwrap().unwrap());
+    assert!(Arc::ptr_eq(&first, &again));
+    assert!(before.shared_entry(delta.first).unwrap().is_none());
 }

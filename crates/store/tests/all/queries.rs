@@ -7,7 +7,7 @@ use plenary_core::{
     merkle,
 };
 use plenary_procedure::execute::Base;
-use plenary_store::{ChainLink, Checkpoint, Error, Evidence, Fate, Mention};
+use plenary_store::{ChainLink, Checkpoint, Error, Evidence, Fate, Mention, Store};
 use tempfile::tempdir;
 
 use crate::ledger::{GROUP, MEETING, commit, commit_many, found, head_at, memory, subject};
@@ -197,12 +197,16 @@ fn documents_are_found_by_their_digests() {
         mention(255, 8, Fate::Named { bytes: 5 }),
     ];
     store.put_mentions(301, &mentions).unwrap();
+    // A start puts these into a file, whose filter must let them through.
+    drop(store);
+    let store = Store::open(&directory.path().join("ledger")).unwrap();
     let again = mention(1, 400, Fate::Named { bytes: 5 });
     store.put_mentions(401, &[again]).unwrap();
     let view = store.view().unwrap();
     assert_eq!(view.mentions_read(), Ok(401));
     assert_eq!(view.mentions(&digest(1), 9).unwrap(), [mentions[0], mentions[1], again]);
     assert_eq!(view.mentions(&digest(1), 1).unwrap(), mentions[..2], "an erasure is not overlooked");
+    assert_eq!(view.mentions(&digest(255), 9).unwrap(), mentions[2..]);
     assert_eq!(view.mentions(&digest(255), 0).unwrap(), []);
     assert_eq!(view.mentions(&digest(2), 9).unwrap(), []);
     for (from, limit, named) in [(0, 9, [7, 400].as_slice()), (0, 1, &[7]), (1, 1, &[400]), (2, 9, &[])] {
