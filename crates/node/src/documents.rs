@@ -11,7 +11,7 @@ pub(crate) mod quota;
 pub(crate) mod scrub;
 
 use std::{
-    collections::{BTreeMap, BTreeSet, VecDeque},
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
@@ -57,7 +57,7 @@ struct Memory {
     /// Documents that only waiting records name.
     awaited: BTreeMap<Digest, Awaited>,
     /// Documents that the log has named since the last look.
-    fresh: VecDeque<Digest>,
+    fresh: BTreeSet<Digest>,
     /// Documents whose holders somebody wants to know: when that was asked last, and which nodes they are.
     watched: BTreeMap<Digest, (Moment, BTreeSet<PeerName>)>,
     counts: Option<DocumentCounts>,
@@ -123,7 +123,7 @@ impl Documents {
             memory.awaited.remove(&mention.digest);
             // What does not fit is found when all documents are gone through.
             if memory.fresh.len() < FRESH_MAX {
-                memory.fresh.push_back(mention.digest);
+                memory.fresh.insert(mention.digest);
             }
         }
         Ok(is_whole)
@@ -224,11 +224,9 @@ impl Documents {
         self.memory().usage.add(owner, bytes);
     }
 
-    /// Documents that the log has named since this was last asked, at most `limit`.
-    pub(crate) fn take_fresh(&self, limit: usize) -> Vec<Digest> {
-        let mut memory = self.memory();
-        let count = memory.fresh.len().min(limit);
-        memory.fresh.drain(..count).collect()
+    /// Documents that the log has named since this was last asked.
+    pub(crate) fn take_fresh(&self) -> BTreeSet<Digest> {
+        std::mem::take(&mut self.memory().fresh)
     }
 
     /// The documents whose holders somebody wants to know, except those that `peer` is known to hold.

@@ -44,10 +44,10 @@ use crate::{
 /// How often the log is looked at.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 
-/// Documents that are looked at in one look.
-const LOOK_MAX: usize = 1_000;
+/// Documents of a sweep that are looked at in one look, beside all that are new.
+const SWEEP_MAX: usize = 1_000;
 
-/// Those of a sweep in a look that has found more new ones than this: they come first, and so do the blocks that name them.
+/// The same in a look that has found more new ones than this: they come first, and so do the blocks that name them.
 const BUSY_SWEEP_MAX: usize = 50;
 
 /// Parts of the log that are read in one look.
@@ -185,8 +185,8 @@ impl DocumentMaintenance {
             None => false,
         };
         let mut pending = BTreeMap::new();
-        let mut found: BTreeSet<Digest> = documents.take_fresh(LOOK_MAX).into_iter().collect();
-        let part = if BUSY_SWEEP_MAX < found.len() { BUSY_SWEEP_MAX } else { LOOK_MAX };
+        let mut found = documents.take_fresh();
+        let part = if BUSY_SWEEP_MAX < found.len() { BUSY_SWEEP_MAX } else { SWEEP_MAX };
         let shelf = &documents.shelf;
         found.extend(self.scrubber.go_on(shelf, clock::now()).map_err(|error| error.to_string())?);
         // What came in is missing no more; while it came, it may have been erased.
