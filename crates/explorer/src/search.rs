@@ -89,7 +89,11 @@ fn unrevised(asked: &[String]) -> &[String] {
 fn is_number(asked: &[String], number: &str) -> bool {
     let asked = unrevised(asked);
     // Most of many numbers fail here, where it costs nothing.
-    if asked.last().is_some_and(|last| last.starts_with(char::is_numeric) && !number.ends_with(last)) {
+    let ends_otherwise = |last: &String| match (last.starts_with(char::is_numeric), last.ends_with(char::is_numeric)) {
+        (true, _) => !number.ends_with(last),
+        (false, ends_with_digit) => !ends_with_digit && number.ends_with(char::is_numeric),
+    };
+    if asked.last().is_some_and(ends_otherwise) {
         return false;
     }
     let own = words::of(number);
