@@ -91,4 +91,7 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     }
     let pages = figures["pages"]["first"].as_array().unwrap();
     assert!(pages.iter().all(|page| page[1].as_u64().unwrap() <= 150_000), "{pages:?}");
+    for own in ["/me (chair)", "/acts/meeting.announce (secretariat)"] {
+        assert!(pages.iter().any(|page| page[0] == own), "{own}: {pages:?}");
+    }
 }

@@ -384,7 +384,8 @@ pub(crate) fn is_text_of(text: &str, request: &RequestLine<'_>) -> bool {
     text == text_of(&ledger, request, &challenge)
 }
 
-fn text_of(ledger: &Digest, RequestLine { node, method, target }: &RequestLine<'_>, challenge: &Digest) -> String {
+/// The text that is signed for a request.
+pub fn text_of(ledger: &Digest, RequestLine { node, method, target }: &RequestLine<'_>, challenge: &Digest) -> String {
     format!("{VERSION}\nledger {ledger}\nnode {node}\n{method} {target}\nchallenge {}\n", challenge.to_hex())
 }
 

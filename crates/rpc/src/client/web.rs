@@ -3,11 +3,17 @@
 use std::sync::atomic::AtomicU64;
 
 use http_body_util::{BodyExt as _, Limited};
-use hyper::{HeaderMap, StatusCode, body::Bytes, header, http::response::Parts};
+use hyper::{
+    HeaderMap, StatusCode,
+    body::Bytes,
+    header,
+    http::{request::Builder, response::Parts},
+};
 
 use crate::{
     client::{Client, ClientError, ProtocolProblem},
     fault, limits,
+    session::SIGN_IN,
 };
 
 /// How long to wait where a busy node does not say.
@@ -29,7 +35,22 @@ pub struct Served {
 impl Client {
     /// `GET` of a page, or of a file that belongs to one.
     pub async fn get(&self, path: &str) -> Result<Served, ClientError> {
-        let (head, bytes) = self.fetch(path).await?;
+        self.page(self.request("GET", path)).await
+    }
+
+    /// The same for somebody who has signed in, and got `cookie`.
+    pub async fn get_in_session(&self, path: &str, cookie: &str) -> Result<Served, ClientError> {
+        self.page(self.request("GET", path).header(header::COOKIE, cookie)).await
+    }
+
+    /// Sends the form with which a page at `origin` signs somebody in; their cookie, unless they are refused.
+    pub async fn sign_in(&self, origin: &str, form: String) -> Result<Option<String>, ClientError> {
+        let (head, _) = self.fetch(self.request("POST", SIGN_IN).header(header::ORIGIN, origin), form).await?;
+        Ok(text(&head.headers, header::SET_COOKIE).and_then(|set| set.split(';').next()).map(str::to_owned))
+    }
+
+    async fn page(&self, request: Builder) -> Result<Served, ClientError> {
+        let (head, bytes) = self.fetch(request, String::new()).await?;
         if [StatusCode::TOO_MANY_REQUESTS, StatusCode::SERVICE_UNAVAILABLE].contains(&head.status) {
             return Err(busy(&head.headers));
         }
@@ -43,13 +64,12 @@ impl Client {
 
     /// `GET /readyz?verbose`, where machines watch over a node: a line for each check, whether it holds or not.
     pub async fn readiness(&self) -> Result<String, ClientError> {
-        let (_, bytes) = self.fetch("/readyz?verbose").await?;
+        let (_, bytes) = self.fetch(self.request("GET", "/readyz?verbose"), String::new()).await?;
         Ok(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    async fn fetch(&self, path: &str) -> Result<(Parts, Bytes), ClientError> {
-        let request = self.request("GET", path).body(String::new());
-        let response = self.transfer(request, &AtomicU64::new(0), &mut |_| {}).await?;
+    async fn fetch(&self, request: Builder, body: String) -> Result<(Parts, Bytes), ClientError> {
+        let response = self.transfer(request.body(body), &AtomicU64::new(0), &mut |_| {}).await?;
         let (head, body) = response.into_parts();
         let limit = usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX);
         let body = Limited::new(body, limit).collect().await;

@@ -17,10 +17,12 @@ pub mod latency;
 pub mod load;
 pub mod log;
 pub mod nodes;
+pub mod pages;
 pub mod proofs;
 pub mod saturation;
 pub mod setup;
 pub mod trials;
+pub mod visitor;
 pub mod workload;
 
 use self::{
@@ -153,7 +155,7 @@ impl Bench<'_> {
             trials: trials::run(&mut load, (last.records_per_second, &called), screen).await?,
             crowd,
             memory_peak_mib,
-            growth_ratio: growth.last().and_then(|last| Some(last.settled?.ratio(&saturation.settled?))),
+            growth_ratio: figures::growth_ratio(&saturation, &growth),
             saturation,
             latency: vec![calm, brisk],
             growth,

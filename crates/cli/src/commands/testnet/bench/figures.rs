@@ -31,7 +31,7 @@ pub struct Figures {
     pub crowd: Crowd,
     /// The most memory that a node had until the ledger had grown.
     pub memory_peak_mib: u64,
-    /// The cost of a record in the last stretch of growth, as a part of that at saturation before.
+    /// The cost of a record in the last quarter of the growth, as a part of that at saturation before.
     pub growth_ratio: Option<f64>,
     /// The saturation, one stretch after the other, where the ledger was to grow to a size.
     pub growth: Vec<Saturation>,
@@ -325,8 +325,10 @@ impl Figures {
             .chain(enrolled)
             .chain(stated)
             .chain(self.growth.iter().filter_map(stretch));
-        let ratio =
-            self.growth_ratio.map(|ratio| format!("; the last record costs {ratio} of the first")).unwrap_or_default();
+        let ratio = self
+            .growth_ratio
+            .map(|ratio| format!("; in the last quarter a record costs {ratio} of the first"))
+            .unwrap_or_default();
         format!(
             "growth      {participants} participants, {organisations} organisations; at most {} MiB{ratio}\n{}",
             self.memory_peak_mib,
@@ -336,11 +338,6 @@ impl Figures {
 }
 
 impl Settled {
-    /// Its cost as a part of another's.
-    pub fn ratio(&self, first: &Self) -> f64 {
-        (self.cpu_us_per_record / first.cpu_us_per_record.max(1.0) * 100.0).round() / 100.0
-    }
-
     fn text(&self) -> String {
         format!(
             "{} us for a record with its receipt and its documents; the last receipts after {} ms",
@@ -397,29 +394,40 @@ impl Trials {
                 .map(|it| format!("one dead    {}; longest gap {} ms\n", rate(it.records_per_second), it.gap_ms)),
         );
         lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
-        if let Some(Pages {
-            start_ms,
-            started_mib,
-            first,
-            searchable_ms,
-            calls,
-            slowest_ms,
-            memory_mib: (before, after),
-        }) = &self.pages
-        {
-            lines.push(format!(
-                "pages       started in {start_ms} ms with {started_mib} MiB; its search had read all after {searchable_ms} ms\n"
-            ));
-            lines.push(format!(
-                "            from {before} to {after} MiB in {calls} further calls, the slowest in {slowest_ms} ms\n"
-            ));
-            let rows = first
-                .iter()
-                .map(|(path, bytes, ms)| vec![path.clone(), bytes.div_ceil(1_000).to_string(), ms.to_string()]);
-            lines.push(text::table(&["PAGE", "kB", "FIRST ms"], rows));
-        }
+        lines.extend(self.pages.as_ref().map(Pages::text));
         lines.concat()
     }
+}
+
+impl Pages {
+    /// Of the many forms, the largest and the slowest are shown.
+    fn text(&self) -> String {
+        let Self { start_ms, started_mib, first, searchable_ms, calls, slowest_ms, memory_mib: (before, after) } = self;
+        let (forms, others): (Vec<_>, Vec<_>) = first.iter().partition(|(path, ..)| path.starts_with("/acts/"));
+        let worst = [forms.iter().max_by_key(|(_, bytes, _)| bytes), forms.iter().max_by_key(|(.., ms)| ms)];
+        let rows = others.iter().chain(worst.into_iter().flatten());
+        let rows = rows.map(|(path, bytes, ms)| vec![path.clone(), bytes.div_ceil(1_000).to_string(), ms.to_string()]);
+        let lines = [
+            format!(
+                "pages       started in {start_ms} ms with {started_mib} MiB; its search had read all after {searchable_ms} ms\n"
+            ),
+            format!(
+                "            from {before} to {after} MiB in {calls} further calls, the slowest in {slowest_ms} ms\n"
+            ),
+            format!("            the last two rows are the largest and the slowest of {} forms\n", forms.len()),
+        ];
+        lines.concat() + &text::table(&["PAGE", "kB", "FIRST ms"], rows)
+    }
+}
+
+/// What a record cost in the last quarter of `growth`, as a part of what it cost at `first`.
+///
+/// One stretch would not do: the store merges its files in some of them and not in others.
+pub fn growth_ratio(first: &Saturation, growth: &[Saturation]) -> Option<f64> {
+    let last = || growth.iter().rev().take(growth.len().div_ceil(4)).filter_map(|stretch| stretch.settled);
+    let records = last().map(|stretch| stretch.records).reduce(u64::saturating_add)?;
+    let us: f64 = last().map(|stretch| stretch.cpu_us_per_record * real(stretch.records)).sum();
+    Some((us / real(records.max(1)) / first.settled?.cpu_us_per_record.max(1.0) * 100.0).round() / 100.0)
 }
 
 /// A time in whole milliseconds.

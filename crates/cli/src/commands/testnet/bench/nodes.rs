@@ -158,6 +158,24 @@ impl Nodes {
     }
 }
 
+/// Starts a node; after how many milliseconds it answers that it has the block at `height`.
+pub async fn start(network: &Testnet, name: &str, height: u64) -> Result<u64, Problem> {
+    let (begun, client) = (Instant::now(), Client::new(&network.url(name)?)?);
+    network.start(name).await?;
+    let (mut reached, mut since) = (None, begun);
+    while reached < Some(height) {
+        if network.process(name) == Process::Stopped || REST_WITHIN < since.elapsed() {
+            return Err(network.ended(name));
+        }
+        sleep(LOOK_EVERY).await;
+        let found = client.head().await.ok().map(|head| head.height.0);
+        if reached < found {
+            (reached, since) = (found, Instant::now());
+        }
+    }
+    Ok(ms(begun.elapsed()))
+}
+
 /// The problem of a network that stands still.
 pub fn late(what: &str) -> Problem {
     Problem::not_found(
