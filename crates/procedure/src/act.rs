@@ -5,7 +5,9 @@ use std::{
     sync::Arc,
 };
 
-use plenary_core::{Date, Digest, Finding, Heading, MemberKey, Moment, Name, Outcome, RecordFile, Subject, SubjectKey};
+use plenary_core::{
+    Date, Digest, Finding, Heading, MemberKey, Moment, Name, Object, Outcome, RecordFile, Subject, SubjectKey,
+};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -14,7 +16,7 @@ use crate::{
         context::{Context, ReadEntry},
         judgement::{Found, Judgement},
     },
-    record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, body::RawBody, misstated},
+    record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, misstated},
     rules::{self, citation::Citations, rule::Rule},
     state::{Annex, Contribution, Group, Noun, Parameters, Participant, Ruleset, Standing, SubjectState},
     values::{Document, Edition, Label, Number, PACKAGE_MAX, Pid, document::manifest},
@@ -99,7 +101,7 @@ pub(crate) fn check_list<T: Ord>(
 
 pub(crate) struct Act<'a> {
     record: &'a Heading,
-    body: RawBody<'a>,
+    body: &'a Object,
     id: Digest,
     record_type: RecordType,
     types: Types,
@@ -119,7 +121,7 @@ pub(crate) struct Act<'a> {
 /// A record, and the keys that sign it, as OpenSSH writes them.
 pub(crate) struct Signed<'a> {
     pub(crate) record: &'a Heading,
-    pub(crate) body: RawBody<'a>,
+    pub(crate) body: &'a Object,
     pub(crate) id: Digest,
     pub(crate) keys: Vec<String>,
 }
@@ -188,13 +190,15 @@ impl<'a> Act<'a> {
         edition <= self.context.edition
     }
 
+    /// The body as the struct of its type. Always out of the tree: read straight from its text, the library would also
+    /// take a list for the fields of a variant, which the rules refuse.
     pub(crate) fn body<T: DeserializeOwned>(&self) -> Result<T, Stop> {
-        Ok(self.body.read(self.record_type)?)
+        Ok(self.record_type.read(self.body)?)
     }
 
     /// A field of the body, if it is text.
-    pub(crate) fn field(&self, name: &str) -> Option<String> {
-        self.body.text(name)
+    pub(crate) fn field(&self, name: &str) -> Option<&'a str> {
+        self.body.get(name)?.as_str()
     }
 
     pub(crate) fn signatories(&self) -> &[Signatory] {

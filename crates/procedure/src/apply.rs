@@ -14,7 +14,7 @@ use crate::{
     },
     group::{annex, ending, offsets},
     meeting::lifetime,
-    record::{Capacity, Reach, RecordRefusal, Refusal, body::RawBody},
+    record::{Capacity, Reach, RecordRefusal, Refusal},
     rules, signing,
     state::{Group, SubjectState},
     types,
@@ -100,7 +100,7 @@ pub(crate) fn apply_in_block<V: View>(
     view: &V,
 ) -> Result<Judgement, ApplyError<V::Error>> {
     let keys = file.signatures().iter().map(|signature| signature.key().to_string()).collect();
-    apply_signed(Signed { record: file.heading(), body: RawBody(file.body()), id: file.id(), keys }, context, view)
+    apply_signed(Signed { record: file.heading(), body: &file.body(), id: file.id(), keys }, context, view)
 }
 
 pub(crate) fn apply_signed<V: View>(
@@ -126,7 +126,7 @@ fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source
     check_times(record, context)?;
     let definition = types::find(&record.record_type)
         .filter(|definition| definition.record_type.about().since <= context.edition)
-        .or_else(|| continuation::definition((record, signed.body), context))
+        .or_else(|| continuation::definition(&record.record_type, signed.body, context))
         .ok_or_else(|| Stop::from(RecordRefusal::UnknownType(record.record_type.clone())))?;
     let mut act = Act::new(signed, (definition.record_type, types::type_of), context, source)?;
     enter_group(&mut act)?;

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{Digest, Heading, MemberKey, Moment, Record, Signer, Subject};
-use serde_json::Value;
 
 use crate::{
     act::{Signed, context::Applied, judgement::Judgement},
     apply::{ApplyError, View, apply_signed},
     execute::{ExecuteError, Head, Ledger},
-    record::{Capacity, Refusal, body::RawBody},
+    record::{Capacity, Refusal},
     state::{Activations, Keys, Noun, Organization, Participant, SpareKeys, Validators},
     values::Pid,
 };
@@ -42,10 +41,8 @@ pub fn preview<V: View>(
             None => key_in_force(view, record, signer, (time, &keys)).map_err(ExecuteError::Base)?.unwrap_or_default(),
         });
     }
-    let (heading, body) = (Heading::of(record), Value::Object(record.body.clone()).to_string());
-    match apply_signed(Signed { record: &heading, body: RawBody(&body), id, keys }, &context, view)
-        .map(Judgement::into_applied)
-    {
+    let signed = Signed { record: &Heading::of(record), body: &record.body, id, keys };
+    match apply_signed(signed, &context, view).map(Judgement::into_applied) {
         Ok(applied) => Ok(Ok(applied)),
         Err(ApplyError::Refused(refusal)) => Ok(Err(*refusal)),
         Err(ApplyError::View(error)) => Err(ExecuteError::Base(error)),

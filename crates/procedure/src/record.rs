@@ -1,6 +1,6 @@
 //! What is known of a record before it is applied: its type, who signs it, and why it may be refused.
 
-pub(crate) mod body;
+mod body;
 pub mod capacity;
 pub mod record_type;
 pub mod refusal;

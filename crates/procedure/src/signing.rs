@@ -204,22 +204,22 @@ fn not_held(act: &Act<'_>, signatory: &Signatory) -> Stop {
 
 /// The working group to which the body's contribution is allocated, that its document is of, or that the body names.
 fn working_group_of(act: &mut Act<'_>) -> Result<Option<Label>, Stop> {
-    let working_group = if let Some(number) = act.field("contribution").as_deref().and_then(Number::read) {
+    let working_group = if let Some(number) = act.field("contribution").and_then(Number::read) {
         let subject = act.contribution_subject(&number)?;
         let allocation = act.load::<Contribution>(&subject)?.and_then(|contribution| contribution.allocation);
         allocation.and_then(|allocation| allocation.working_group)
     } else if let Some(paper) = paper_of(act)? {
         paper.working_group
     } else {
-        act.field("working_group").as_deref().and_then(Label::parse).map(Text)
+        act.field("working_group").and_then(Label::parse).map(Text)
     };
     Ok(working_group.map(|working_group| working_group.0))
 }
 
 /// The deliverable that the body names, by itself or in the number of a call or an objection, or that its document is about.
 fn deliverable_of(act: &mut Act<'_>) -> Result<Option<Label>, Stop> {
-    let number = |field: &str| act.field(field).as_deref().and_then(Number::read);
-    let plain = || act.field("deliverable").as_deref().and_then(Label::parse);
+    let number = |field: &str| act.field(field).and_then(Number::read);
+    let plain = || act.field("deliverable").and_then(Label::parse);
     let named = plain()
         .or_else(|| number("call").and_then(|call| text::deliverable_of(&call)))
         .or_else(|| number("objection").and_then(|objection| text::deliverable_of(&objection)));
@@ -230,7 +230,7 @@ fn deliverable_of(act: &mut Act<'_>) -> Result<Option<Label>, Stop> {
 }
 
 fn paper_of(act: &mut Act<'_>) -> Result<Option<Paper>, Stop> {
-    let Some(number) = act.field("document").as_deref().and_then(Number::read) else {
+    let Some(number) = act.field("document").and_then(Number::read) else {
         return Ok(None);
     };
     act.load(&act.document_subject(&number)?)

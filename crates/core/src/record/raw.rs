@@ -1,7 +1,7 @@
 //! Record files as nodes hold them until their block: read in one pass, with the body left as its text.
 //!
-//! A tree of a body takes some twenty allocations, which have left the processor's caches when the block comes. The
-//! rules read the body straight into the struct of its type instead.
+//! A tree of a body takes some twenty allocations, which would have left the processor's caches when the block comes.
+//! It is cheaper to make it then.
 
 use std::ops::Range;
 
@@ -129,9 +129,10 @@ impl RawRecord {
         &self.heading
     }
 
-    /// The body: a canonical JSON object.
-    pub fn body(&self) -> &str {
-        self.text.get(self.body.clone()).unwrap_or_default()
+    /// The body, read anew.
+    pub fn body(&self) -> Object {
+        // `parse` has found a canonical object there.
+        self.text.get(self.body.clone()).and_then(|body| serde_json::from_str(body).ok()).unwrap_or_default()
     }
 
     /// The signed line, with its line feed.
@@ -152,9 +153,7 @@ impl RawRecord {
     /// All that the line says.
     pub(super) fn to_record(&self) -> Record {
         let Heading { at, expires, group, ledger, signed, signers, record_type } = self.heading.clone();
-        // `parse` has read it as an object.
-        let body: Object = serde_json::from_str(self.body()).unwrap_or_default();
-        Record { at, body, expires, group, ledger, signed, signers, record_type }
+        Record { at, body: self.body(), expires, group, ledger, signed, signers, record_type }
     }
 }
 

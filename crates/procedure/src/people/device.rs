@@ -69,9 +69,9 @@ fn has_other_use(act: &mut Act<'_>, holder: &Holder, key: &str) -> Result<bool, 
 
 /// Rule L21, for the keys that sign a record and for those that it names.
 pub(crate) fn check_passkeys(act: &Act<'_>) -> Result<(), RecordRefusal> {
-    let named = ["key", "spare"].map(|field| act.field(field));
+    let named = ["key", "spare"].into_iter().filter_map(|field| act.field(field));
     let signing = act.signatories().iter().map(|signatory| signatory.key.as_str());
-    for passkey in signing.chain(named.iter().flatten().map(String::as_str)).filter_map(Passkey::parse) {
+    for passkey in signing.chain(named).filter_map(Passkey::parse) {
         if !act.since(Edition::Two) {
             return Err(RecordRefusal::PasskeyTooEarly);
         }

@@ -9,8 +9,9 @@ use plenary_core::{
     entry::Finding,
     genesis::{Continuation, Genesis},
     hash::Digest,
+    json::Object,
     policy::Policy,
-    record::{Record, Signer, raw::Heading},
+    record::{Record, Signer},
     time::Moment,
 };
 use schemars::JsonSchema;
@@ -23,7 +24,6 @@ use crate::{
         definition::{Definition, record_types},
     },
     record::{
-        body::RawBody,
         record_type::RecordType,
         refusal::{Refusal, record::RecordRefusal, validators::ValidatorRefusal},
     },
@@ -44,14 +44,15 @@ pub struct LedgerContinue {
     pub genesis: String,
 }
 
-/// Whether a record of this type, with this genesis line in it, begins `ledger`.
-fn founds(record_type: &str, line: &str, ledger: &Digest) -> bool {
-    record_type == RecordType::LEDGER_CONTINUE.as_str() && Genesis::ledger(line.as_bytes()) == *ledger
+/// The ledger that a genesis line in such a record founds, and the line.
+fn founded<'a>(record_type: &str, body: &'a Object) -> Option<(Digest, &'a str)> {
+    let line = body.get("genesis")?.as_str().filter(|_| record_type == RecordType::LEDGER_CONTINUE.as_str())?;
+    Some((Genesis::ledger(line.as_bytes()), line))
 }
 
-/// The definition of the type, where `record` stands in the one block that may hold it.
-pub(crate) fn definition((record, body): (&Heading, RawBody<'_>), context: &Context) -> Option<&'static Definition> {
-    let line = body.text("genesis").filter(|line| founds(&record.record_type, line, &context.ledger))?;
+/// The definition of the type, where a record of it stands in the one block that may hold it.
+pub(crate) fn definition(record_type: &str, body: &Object, context: &Context) -> Option<&'static Definition> {
+    let (_, line) = founded(record_type, body).filter(|(ledger, _)| *ledger == context.ledger)?;
     let continuation = Continuation::of_line(line.as_bytes()).ok()??;
     let before = continuation.ledgers.last()?;
     TYPES.first().filter(|_| before.height.next() == Some(context.height))
@@ -80,7 +81,7 @@ impl LedgerContinue {
 
     /// The genesis line in `record`, if it begins the ledger with this identity.
     pub fn line_of<'r>(record: &'r Record, ledger: &Digest) -> Option<&'r str> {
-        record.body.get("genesis")?.as_str().filter(|line| founds(&record.record_type, line, ledger))
+        founded(&record.record_type, &record.body).filter(|(found, _)| found == ledger).map(|(_, line)| line)
     }
 }
 
