@@ -14,6 +14,7 @@ use plenary_procedure::execute::{self, Delta, Head, Ledger};
 use crate::{
     database::{Change, Reader},
     error::Error,
+    packs,
     runs::List,
     schema::{self, Key, LAYOUT},
     trees::StoredTree,
@@ -112,13 +113,12 @@ fn check_sizes(delta: &Delta, head: &Head) -> Checked<()> {
 
 /// What a delta changes beside the trees, whichever block it is of.
 fn contents(delta: &Delta) -> Checked<Vec<Change<'_>>> {
-    let mut changes = Vec::new();
     for (index, entry) in (delta.first..).zip(&delta.entries) {
         if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&merkle::leaf_hash(entry)) {
             return Err("an entry is not the leaf of the log that it should be");
         }
-        changes.push(Change::new(Key::entry(index), entry.as_slice()));
     }
+    let mut changes = packs::append(delta.first, &delta.entries);
     let records: BTreeMap<Digest, u64> = record_entries(delta).map(|(index, entry)| (id_of(entry), index)).collect();
     if records != delta.records {
         return Err("its records are not those of the new entries");

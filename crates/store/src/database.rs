@@ -15,6 +15,7 @@ use rocksdb::{
 
 use crate::{
     error::{Cause, Error, Fault},
+    packs::RecentPacks,
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
     value::{self, RecentTiles},
@@ -49,6 +50,7 @@ pub(crate) struct Database {
     db: DB,
     path: PathBuf,
     failed: AtomicBool,
+    packs: RecentPacks,
 }
 
 impl Database {
@@ -114,7 +116,7 @@ impl Database {
         let (options, columns) = (settings::database(), settings::read_columns(columns));
         let db = DB::open_cf_descriptors_read_only(&options, path, columns, false);
         let db = db.map_err(|error| open_error(path, &error))?;
-        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false) })
+        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false), packs: RecentPacks::default() })
     }
 
     /// The directory.
@@ -125,7 +127,9 @@ impl Database {
     /// What is stored now, for as long as the reader lives.
     pub(crate) fn reader(&self) -> Result<Reader<'_>, Error> {
         self.check_usable()?;
-        Ok(Reader { database: self, snapshot: self.db.snapshot(), tiles: RecentTiles::default() })
+        let (snapshot, mut lookups) = (self.db.snapshot(), ReadOptions::default());
+        lookups.set_snapshot(&snapshot);
+        Ok(Reader { database: self, snapshot, lookups, tiles: RecentTiles::default() })
     }
 
     /// Makes all changes or none.
@@ -170,7 +174,7 @@ impl Database {
     fn start(path: &Path, options: &Options) -> Result<Self, Error> {
         let db =
             DB::open_cf_descriptors(options, path, settings::columns()).map_err(|error| open_error(path, &error))?;
-        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false) })
+        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false), packs: RecentPacks::default() })
     }
 
     fn check_usable(&self) -> Result<(), Error> {
@@ -194,6 +198,8 @@ impl Database {
 pub(crate) struct Reader<'a> {
     database: &'a Database,
     snapshot: Snapshot<'a>,
+    /// How single values are read from the snapshot; it would make these anew for each.
+    lookups: ReadOptions,
     pub(crate) tiles: RecentTiles,
 }
 
@@ -203,11 +209,15 @@ impl Reader<'_> {
         self.database.check_usable()
     }
 
+    pub(crate) const fn packs(&self) -> &RecentPacks {
+        &self.database.packs
+    }
+
     /// The value under `key`, if there is one.
     pub(crate) fn get<T>(&self, key: &Key, read: impl FnOnce(&[u8]) -> Option<T>) -> Result<Option<T>, Error> {
         self.database.check_usable()?;
         let column = self.database.column(key.column())?;
-        let stored = self.snapshot.get_pinned_cf(column, key.bytes());
+        let stored = self.database.db.get_pinned_cf_opt(column, key.bytes(), &self.lookups);
         match stored.map_err(|error| self.read_error(key, &error))? {
             Some(stored) => {
                 let value = read(value::checked(key, &stored)?);

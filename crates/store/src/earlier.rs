@@ -22,6 +22,7 @@ use plenary_procedure::{
 use crate::{
     database::Database,
     error::{Error, Fault},
+    packs,
     page::Evidence,
     schema::{Column, Key, LAYOUT},
     store::Store,
@@ -48,7 +49,8 @@ impl EarlierLedger {
         let database = Database::read_only(path, &Column::LASTING)?;
         let reader = database.reader()?;
         let ledger = reader.need(&Key::genesis(), |line| Ledger::found(line).ok())?;
-        let (last, entry) = reader.last(Column::Entries)?.ok_or(Error::Unsound("the log is empty"))?;
+        let (last, _) = reader.last(Column::Entries)?.ok_or(Error::Unsound("the log is empty"))?;
+        let entry = packs::need(&reader, last.number().ok_or_else(|| Error::corrupt(&last, Fault::Malformed))?)?;
         let seal = Seal::from_line(&entry).map_err(|_| Error::corrupt(&last, Fault::Malformed))?;
         drop(reader);
         Ok(Some(Self { database, layout, ledger, height: seal.height }))
@@ -71,10 +73,9 @@ impl EarlierLedger {
 
     /// Whether its log has the block that led to `head`, and with it all blocks before.
     pub fn has(&self, head: &Head) -> Result<bool, Error> {
-        let last = head.log.size.checked_sub(1).map(Key::entry);
         let reader = self.database.reader()?;
-        let found = last.map(|last| reader.get(&last, |entry| Some(merkle::leaf_hash(entry)))).transpose()?;
-        Ok(found.flatten() == Some(head.seal))
+        let last = head.log.size.checked_sub(1).map(|last| packs::find(&reader, last)).transpose()?.flatten();
+        Ok(last.is_some_and(|entry| merkle::leaf_hash(&entry) == head.seal))
     }
 
     /// The block that follows on those of `view`, and why it is final; none after the last.
@@ -90,8 +91,7 @@ impl EarlierLedger {
         let mut log = Tree::open(StoredTree::log(view.reader()), parent.log.size);
         let mut records = Vec::new();
         let seal = loop {
-            let key = Key::entry(log.size());
-            let entry = reader.need(&key, |entry| Some(entry.to_vec()))?;
+            let (key, entry) = (Key::entry(log.size()), packs::need(&reader, log.size())?);
             log.append(merkle::leaf_hash(&entry)).map_err(Error::of_tree)?;
             if let Ok(seal) = Seal::from_line(&entry) {
                 break seal;

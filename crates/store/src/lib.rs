@@ -14,6 +14,7 @@ mod cache;
 mod database;
 mod earlier;
 mod error;
+mod packs;
 mod page;
 mod pinned;
 mod runs;

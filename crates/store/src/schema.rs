@@ -9,7 +9,7 @@ use plenary_core::{Digest, Height, Subject};
 
 /// The layout that this version reads and writes. Whoever changes what is kept where gives it the next number:
 /// then a ledger of an earlier layout is made anew from its log (`earlier`).
-pub(crate) const LAYOUT: u64 = 4;
+pub(crate) const LAYOUT: u64 = 5;
 
 /// The first layout whose log this version reads.
 pub(crate) const FIRST_LAYOUT: u64 = 2;
@@ -24,6 +24,7 @@ pub(crate) fn version() -> String {
 ///
 /// What no log tells is the same in every layout, name, keys, values and checksums: `Entries` itself,
 /// `Certificates`, `Checkpoints`, `Evidence`, and in `Meta` the layout, the version and the genesis line.
+/// A log without packs, as layouts before the fifth have it, is read as one of small blocks.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Column {
     /// What the ledger is.
@@ -104,7 +105,7 @@ impl Column {
             Self::Meta         => text(   "default",       "name of the fact",      "text, number or head",     "layout, version and genesis line, and how far it goes"),
             Self::Blocks       => text(   "blocks",        "height",                "first index, header",      "blocks; their records are read from the entries"),
             Self::Certificates => text(   "certificates",  "height",                "bytes of the consensus",   "why a block is final, for nodes that catch up"),
-            Self::Entries      => text(   "entries",       "log index",             "entry",                    "the log: genesis line, records with outcomes, seals"),
+            Self::Entries      => text(   "entries",       "log index",             "entry, or 16 up to it",    "the log: genesis line, records with outcomes, seals"),
             Self::LogNodes     => digests("log_nodes",     "level (1), tile",       "up to 16 digests",         "complete subtrees of the log's tree"),
             Self::SlotNodes    => digests("slot_nodes",    "level (1), tile",       "up to 16 digests",         "complete subtrees of the tree of slots, as of the head"),
             Self::Slots        => digests("slots",         "subject",               "slot, count, chain head",  "where a subject stands; in order, the list of subjects"),

@@ -15,6 +15,7 @@ use plenary_procedure::execute::{self, Base, Ledger, Slot};
 
 use crate::{
     error::{Error, Fault},
+    packs,
     runs::{self, List},
     schema::{Column, Key},
     store::Store,
@@ -236,7 +237,8 @@ impl<'v, 'a> Walk<'v, 'a> {
                 if is_state && value::read_state(&bytes).is_none() {
                     return Err(Error::corrupt(&key, Fault::Malformed));
                 }
-                count = count.saturating_add(if column == Column::Chains { runs::length(&bytes) } else { 1 });
+                let items = if column == Column::Entries { packs::length(&bytes) } else { 1 };
+                count = count.saturating_add(if column == Column::Chains { runs::length(&bytes) } else { items });
                 last = Some(key);
             }
             let expected = match column {

@@ -12,6 +12,7 @@ use crate::{
     cache::Cache,
     database::Reader,
     error::{Error, Fault},
+    packs,
     page::{ChainLink, Checkpoint, Entries, Evidence, Fate, Mention, PAGE_BYTES_MAX, Page},
     runs::List,
     schema::{Column, Key},
@@ -55,11 +56,12 @@ impl<'a> View<'a> {
             return Ok(None);
         };
         let mut records = Vec::new();
-        for index in first..header.log.size.saturating_sub(1) {
-            let key = Key::entry(index);
-            let file = |entry: &[u8]| RecordEntry::split(entry).map(|split| split.file.to_vec());
-            records.push(self.reader.need(&key, file)?);
-        }
+        packs::walk(&self.reader, first..header.log.size.saturating_sub(1), |index, entry| {
+            let split =
+                RecordEntry::split(entry).ok_or_else(|| Error::corrupt(&Key::entry(index), Fault::Malformed))?;
+            records.push(split.file.to_vec());
+            Ok(true)
+        })?;
         if Block::digest_of(&records) != header.records {
             return Err(Error::corrupt(&Key::block(height), Fault::Contradicts));
         }
@@ -96,33 +98,34 @@ impl<'a> View<'a> {
         if self.head.log.size <= index {
             return Ok(None);
         }
-        self.reader.need(&Key::entry(index), bytes).map(Some)
+        packs::need(&self.reader, index).map(Some)
     }
 
     /// The entries of `range` that there are and that fit a page.
     pub fn entries(&self, range: Range<u64>) -> Result<Entries, Error> {
-        let end = range.end.min(self.head.log.size);
         let mut page = Entries { first: range.start, entries: Vec::new(), next: None };
         let mut room = PAGE_BYTES_MAX;
-        for (index, step) in (range.start..end).zip(self.reader.walk(&Key::entry(range.start))?) {
-            let (key, entry) = step?;
-            if key.number() != Some(index) {
-                return Err(Error::corrupt(&Key::entry(index), Fault::Missing));
-            }
+        packs::walk(&self.reader, range.start..range.end.min(self.head.log.size), |index, entry| {
             match room.checked_sub(entry.len()) {
-                Some(left) if page.entries.len() < Page::<Vec<u8>>::room(usize::MAX) => room = left,
-                Some(_) | None => {
-                    page.next = Some(index);
-                    return Ok(page);
+                Some(left) if page.entries.len() < Page::<Vec<u8>>::room(usize::MAX) => {
+                    room = left;
+                    page.entries.push(entry.to_vec());
                 }
+                Some(_) | None => page.next = Some(index),
             }
-            page.entries.push(entry);
-        }
-        let walked = u64::try_from(page.entries.len()).unwrap_or(u64::MAX);
-        if range.start.saturating_add(walked) < end {
-            return Err(Error::corrupt(&Key::entry(range.start.saturating_add(walked)), Fault::Missing));
-        }
+            Ok(page.next.is_none())
+        })?;
         Ok(page)
+    }
+
+    /// Shows `visit` the entries of `range` that there are, with their indexes; none is copied for that.
+    pub fn visit_entries(
+        &self,
+        range: Range<u64>,
+        mut visit: impl FnMut(u64, &[u8]) -> Result<(), Error>,
+    ) -> Result<(), Error> {
+        let range = range.start..range.end.min(self.head.log.size);
+        packs::walk(&self.reader, range, |index, entry| visit(index, entry).map(|()| true))
     }
 
     /// The records' indexes in the log, from the `from`-th record on (counted from zero), at most `limit`.

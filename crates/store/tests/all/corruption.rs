@@ -68,7 +68,7 @@ fn a_flipped_bit_in_any_value_is_named() {
     inspect(&path).unwrap();
 }
 
-fn put(path: &Path, column: Column, key: &[u8], value: &[u8]) {
+pub(crate) fn put(path: &Path, column: Column, key: &[u8], value: &[u8]) {
     let db = raw(path);
     db.put_cf(db.cf_handle(column.name()).unwrap(), key, value).unwrap();
 }

@@ -14,5 +14,6 @@ mod crash;
 mod directory;
 mod earlier;
 mod ledger;
+mod packs;
 mod queries;
 mod regions;

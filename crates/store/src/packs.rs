@@ -1,0 +1,178 @@
+//! The log's entries as they are kept: sixteen in one compressed value where a block brings so many, the others alone.
+//!
+//! Entries of one block are much alike. Packed, they are a fraction of the bytes that RocksDB copies, sums and writes,
+//! twice, and the buffers last longer for the other columns.
+//!
+//! A pack begins at an index that sixteen divides and has the key of its last entry, so an entry stands under one of
+//! two keys. Its value is a zero byte, with which no entry begins, the entries' lengths, and LZ4's block of them all.
+
+use std::{
+    collections::VecDeque,
+    ops::Range,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
+
+use lz4_flex::block as lz4;
+use plenary_core::entry::ENTRY_BYTES_MAX;
+
+use crate::{
+    database::{Change, Reader},
+    error::{Error, Fault},
+    schema::Key,
+};
+
+/// The entries of a pack.
+const WIDTH: usize = 16;
+
+/// The bits of an index that tell its place in a pack.
+const PLACE: u64 = 0xf;
+
+/// The first byte of a pack.
+const MARK: u8 = 0;
+
+/// The entries of one value, the last of which has its key.
+struct Unpacked {
+    bytes: Vec<u8>,
+    entries: Vec<Range<usize>>,
+}
+
+impl Unpacked {
+    fn read(value: &[u8]) -> Option<Self> {
+        let Some(packed) = value.strip_prefix(&[MARK]) else {
+            return Some(Self { bytes: value.to_vec(), entries: std::iter::once(0..value.len()).collect() });
+        };
+        let (lengths, block) = packed.split_first_chunk::<{ WIDTH * size_of::<u32>() }>()?;
+        let (mut entries, mut end) = (Vec::with_capacity(WIDTH), 0_usize);
+        for length in lengths.as_chunks().0 {
+            let length = usize::try_from(u32::from_be_bytes(*length)).ok().filter(|it| *it <= ENTRY_BYTES_MAX)?;
+            let begin = end;
+            end = begin.checked_add(length)?;
+            entries.push(begin..end);
+        }
+        let bytes = lz4::decompress(block, end).ok()?;
+        (bytes.len() == end).then_some(Self { bytes, entries })
+    }
+
+    /// The entry at `index`, if this value stands under `last` and holds it.
+    fn get(&self, last: u64, index: u64) -> Option<&[u8]> {
+        let after = usize::try_from(last.checked_sub(index)?).ok()?;
+        self.bytes.get(self.entries.iter().nth_back(after)?.clone())
+    }
+}
+
+/// The packs that were read last, by their keys: who wants one entry mostly wants its neighbours. They never change.
+#[derive(Default)]
+pub(crate) struct RecentPacks(Mutex<VecDeque<(u64, Arc<Unpacked>)>>);
+
+impl RecentPacks {
+    const MAX: usize = 16;
+
+    fn get(&self, last: u64) -> Option<Arc<Unpacked>> {
+        self.lock().iter().find(|(other, _)| *other == last).map(|(_, pack)| Arc::clone(pack))
+    }
+
+    fn keep(&self, last: u64, pack: Unpacked) {
+        let mut packs = self.lock();
+        packs.truncate(Self::MAX - 1);
+        packs.push_front((last, Arc::new(pack)));
+    }
+
+    fn lock(&self) -> MutexGuard<'_, VecDeque<(u64, Arc<Unpacked>)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// What puts `entries` at the indexes from `first` on.
+pub(crate) fn append(first: u64, entries: &[Vec<u8>]) -> Vec<Change<'_>> {
+    let (mut changes, mut rest, mut index) = (Vec::new(), entries, first);
+    let mut packer = Packer::default();
+    while let Some((entry, others)) = rest.split_first() {
+        let whole = rest.split_first_chunk().filter(|_| index & PLACE == 0);
+        match whole.and_then(|(some, others)| Some((packer.pack(some)?, others))) {
+            Some((value, others)) => {
+                (index, rest) = (index | PLACE, others);
+                changes.push(Change::new(Key::entry(index), value));
+            }
+            None => {
+                rest = others;
+                changes.push(Change::new(Key::entry(index), entry.as_slice()));
+            }
+        }
+        index = index.saturating_add(1);
+    }
+    changes
+}
+
+/// Room that serves one pack after the other.
+#[derive(Default)]
+struct Packer {
+    plain: Vec<u8>,
+    packed: Vec<u8>,
+}
+
+impl Packer {
+    /// One value for these entries, unless it could not be read again.
+    fn pack(&mut self, entries: &[Vec<u8>; WIDTH]) -> Option<Vec<u8>> {
+        let mut head = vec![MARK];
+        self.plain.clear();
+        for entry in entries {
+            head.extend(u32::try_from(entry.len()).ok().filter(|_| entry.len() <= ENTRY_BYTES_MAX)?.to_be_bytes());
+            self.plain.extend_from_slice(entry);
+        }
+        self.packed.resize(lz4::get_maximum_output_size(self.plain.len()), 0);
+        let length = lz4::compress_into(&self.plain, &mut self.packed).ok()?;
+        Some([&head, self.packed.get(..length)?].concat())
+    }
+}
+
+/// The entry at `index`, if there is one.
+pub(crate) fn find(reader: &Reader<'_>, index: u64) -> Result<Option<Vec<u8>>, Error> {
+    reader.check_usable()?;
+    let last = index | PLACE;
+    if let Some(pack) = reader.packs().get(last) {
+        return Ok(pack.get(last, index).map(<[u8]>::to_vec));
+    }
+    let alone = if index == last { None } else { reader.get(&Key::entry(index), |entry| Some(entry.to_vec()))? };
+    if alone.is_some() {
+        return Ok(alone);
+    }
+    let Some(value) = reader.get(&Key::entry(last), Unpacked::read)? else { return Ok(None) };
+    let entry = value.get(last, index).map(<[u8]>::to_vec);
+    if value.entries.len() == WIDTH {
+        reader.packs().keep(last, value);
+    }
+    Ok(entry)
+}
+
+/// The same where there must be one.
+pub(crate) fn need(reader: &Reader<'_>, index: u64) -> Result<Vec<u8>, Error> {
+    find(reader, index)?.ok_or_else(|| Error::corrupt(&Key::entry(index), Fault::Missing))
+}
+
+/// Shows `visit` the entries of `range`, all of which must be there, for as long as it asks for more.
+pub(crate) fn walk(
+    reader: &Reader<'_>,
+    range: Range<u64>,
+    mut visit: impl FnMut(u64, &[u8]) -> Result<bool, Error>,
+) -> Result<(), Error> {
+    let (from, mut next) = (Key::entry(range.start), range.start);
+    let mut values = reader.walk(&from)?;
+    while next < range.end {
+        let missing = |index| Error::corrupt(&Key::entry(index), Fault::Missing);
+        let (key, value) = values.next().ok_or_else(|| missing(next))??;
+        let read = key.number().filter(|last| next <= *last).zip(Unpacked::read(&value));
+        let (last, value) = read.ok_or_else(|| Error::corrupt(&key, Fault::Malformed))?;
+        for index in (next..=last).take_while(|index| *index < range.end) {
+            if !visit(index, value.get(last, index).ok_or_else(|| missing(index))?)? {
+                return Ok(());
+            }
+        }
+        next = last.saturating_add(1);
+    }
+    Ok(())
+}
+
+/// How many entries a value has.
+pub(crate) const fn length(value: &[u8]) -> u64 {
+    if matches!(value, [MARK, ..]) { PLACE + 1 } else { 1 }
+}
