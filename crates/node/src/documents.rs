@@ -4,6 +4,7 @@ pub(crate) mod attestations;
 pub(crate) mod download;
 pub(crate) mod erasure;
 pub(crate) mod exchange;
+mod fresh;
 pub(crate) mod maintenance;
 pub(crate) mod mentions;
 pub(crate) mod pending;
@@ -33,7 +34,7 @@ use plenary_rpc::{
 use plenary_shelf::Shelf;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
-use self::{erasure::Erasure, mentions::Reading, quota::QuotaUsage};
+use self::{erasure::Erasure, fresh::Fresh, mentions::Reading, quota::QuotaUsage};
 use crate::{clock, config::DocumentsConfig, shared::Shared};
 
 /// The most records that are looked at for one document.
@@ -41,9 +42,6 @@ pub(crate) const MENTIONS_MAX: usize = 64;
 
 /// Documents of waiting records that are remembered.
 const AWAITED_MAX: usize = 20_000;
-
-/// Documents that the log has named lately and that may still be on their way.
-const FRESH_MAX: usize = 10_000;
 
 /// Documents whose holders are asked for at a time.
 pub(crate) const WATCHED_MAX: usize = 100;
@@ -56,8 +54,7 @@ const WATCHED_MS: u64 = 10 * 60 * 1_000;
 struct Memory {
     /// Documents that only waiting records name.
     awaited: BTreeMap<Digest, Awaited>,
-    /// Documents that the log has named since the last look.
-    fresh: BTreeSet<Digest>,
+    fresh: Fresh,
     /// Documents whose holders somebody wants to know: when that was asked last, and which nodes they are.
     watched: BTreeMap<Digest, (Moment, BTreeSet<PeerName>)>,
     counts: Option<DocumentCounts>,
@@ -121,10 +118,7 @@ impl Documents {
         let mut memory = self.memory();
         for mention in found {
             memory.awaited.remove(&mention.digest);
-            // What does not fit is found when all documents are gone through.
-            if memory.fresh.len() < FRESH_MAX {
-                memory.fresh.insert(mention.digest);
-            }
+            memory.fresh.add(&mention, self.shelf.may_hold(&mention.digest));
         }
         Ok(is_whole)
     }
@@ -224,9 +218,9 @@ impl Documents {
         self.memory().usage.add(owner, bytes);
     }
 
-    /// Documents that the log has named since this was last asked.
-    pub(crate) fn take_fresh(&self) -> BTreeSet<Digest> {
-        std::mem::take(&mut self.memory().fresh)
+    /// Documents that the log has named or erased lately; of those that are not here, no more than `most`.
+    pub(crate) fn take_fresh(&self, most: usize) -> BTreeSet<Digest> {
+        self.memory().fresh.take(most)
     }
 
     /// The documents whose holders somebody wants to know, except those that `peer` is known to hold.

@@ -14,6 +14,7 @@
 
 mod error;
 mod shelf;
+mod sieve;
 mod stock;
 
 pub use error::ShelfError;

@@ -20,7 +20,7 @@ use rustix::io::Errno;
 use sha2::{Digest as _, Sha256};
 
 use self::arrival::Arrival;
-use crate::error::ShelfError;
+use crate::{error::ShelfError, sieve::Sieve};
 
 /// Bytes that are hashed or overwritten at once.
 const STEP_BYTES: usize = 1 << 18;
@@ -60,6 +60,8 @@ pub struct Shelf {
     sound: Mutex<BTreeSet<Digest>>,
     /// Those that have come in since `take_arrived` was last called.
     arrived: Mutex<BTreeSet<Digest>>,
+    /// Those that were here at the start, or have come in since.
+    seen: Sieve,
 }
 
 impl Shelf {
@@ -77,6 +79,7 @@ impl Shelf {
             next: AtomicU64::new(0),
             sound: Mutex::default(),
             arrived: Mutex::default(),
+            seen: Sieve::new(),
         };
         for path in files(&arriving)? {
             // A beginning has no ending to its name; one that was cut off has a number.
@@ -85,6 +88,7 @@ impl Shelf {
             }
         }
         let all = [files(folder)?, files(&arriving)?].concat();
+        all.iter().filter_map(|path| digest_of(path)).for_each(|digest| shelf.seen.add(&digest));
         let bytes = all.iter().map(|path| length(path)).fold(0, u64::saturating_add);
         shelf.bytes.store(bytes, Ordering::Relaxed);
         Ok(shelf)
@@ -103,6 +107,11 @@ impl Shelf {
     /// The size of a whole document, if it is here.
     pub fn size(&self, digest: &Digest) -> Option<u64> {
         fs::metadata(self.place(digest)).ok().map(|data| data.len())
+    }
+
+    /// False if a document is not here, unless it was put into the folder by hand; the disk is not asked.
+    pub fn may_hold(&self, digest: &Digest) -> bool {
+        self.seen.may_have(digest)
     }
 
     /// How many bytes there are of a document that was cut off.
@@ -227,6 +236,7 @@ impl Shelf {
     pub(crate) fn keep(&self, digest: &Digest, path: &Path) -> Result<(), ShelfError> {
         let place = self.place(digest);
         let twice = length(&place);
+        self.seen.add(digest);
         fs::rename(path, &place).map_err(ShelfError::of(&place))?;
         self.bytes.fetch_sub(twice, Ordering::Relaxed);
         self.note_sound(*digest);

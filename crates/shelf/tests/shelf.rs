@@ -31,6 +31,17 @@ fn read(shelf: &Arc<Shelf>, digest: &Digest) -> Option<Vec<u8>> {
 }
 
 #[test]
+fn what_is_not_here_is_told_without_the_disk() {
+    let folder = tempfile::tempdir().unwrap();
+    let (shelf, digest) = (open(folder.path()), Digest::of(b"a use case"));
+    assert!(!shelf.may_hold(&digest));
+    put(&shelf, b"a use case");
+    for shelf in [shelf, open(folder.path())] {
+        assert!(shelf.may_hold(&digest) && !shelf.may_hold(&Digest::of(b"another")));
+    }
+}
+
+#[test]
 fn a_document_is_read_as_it_came_in() {
     let folder = tempfile::tempdir().unwrap();
     let shelf = open(folder.path());

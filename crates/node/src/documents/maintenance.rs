@@ -44,7 +44,7 @@ use crate::{
 /// How often the log is looked at.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 
-/// Documents of a sweep that are looked at in one look, beside all that are new.
+/// Documents of a sweep that are looked at in one look, beside the new ones.
 const SWEEP_MAX: usize = 1_000;
 
 /// The same in a look that has found more new ones than this: they come first, and so do the blocks that name them.
@@ -185,7 +185,7 @@ impl DocumentMaintenance {
             None => false,
         };
         let mut pending = BTreeMap::new();
-        let mut found = documents.take_fresh();
+        let mut found = documents.take_fresh(ASKED_MAX);
         let part = if BUSY_SWEEP_MAX < found.len() { BUSY_SWEEP_MAX } else { SWEEP_MAX };
         let shelf = &documents.shelf;
         found.extend(self.scrubber.go_on(shelf, clock::now()).map_err(|error| error.to_string())?);

@@ -1,7 +1,11 @@
 //! The mentions of documents in the ledger: which entry names a document, and which erases it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::LazyLock,
+};
 
+use memchr::memmem::Finder;
 use plenary_core::{
     entry::{Outcome, RecordEntry},
     hash::Digest,
@@ -61,14 +65,16 @@ impl AcceptedRecord {
 pub(crate) fn named(line: &[u8]) -> Vec<(Digest, u64)> {
     const BYTES: &str = "{\"bytes\":";
     const DIGEST: &str = ",\"digest\":\"sha256:";
+    static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(DIGEST));
     let line = str::from_utf8(line).unwrap_or_default();
     let document = |at| {
         let (before, after) = line.split_at_checked(at)?;
-        let bytes = before.rsplit_once(BYTES)?.1.parse().ok()?;
+        let number = before.trim_end_matches(|it: char| it.is_ascii_digit());
+        let bytes = before.get(number.len()..).filter(|_| number.ends_with(BYTES))?.parse().ok()?;
         let digits = after.strip_prefix(DIGEST)?.split('"').next()?;
         Some((Digest::from_hex(digits)?, bytes))
     };
-    memchr::memmem::find_iter(line.as_bytes(), DIGEST).filter_map(document).collect()
+    FINDER.find_iter(line.as_bytes()).filter_map(document).collect()
 }
 
 /// What was read of the log at once.
@@ -87,11 +93,8 @@ pub(crate) fn read_on(store: &Store) -> Result<Reading, StoreError> {
     if from == end {
         return Ok(Reading { found, is_whole: true });
     }
-    let page = view.entries(from..end.min(from.saturating_add(ENTRIES_AT_ONCE)))?;
-    for (index, entry) in (from..).zip(&page.entries) {
-        found.extend(of_entry(&view, index, entry)?);
-    }
-    let read = from.saturating_add(u64::try_from(page.entries.len()).unwrap_or_default());
+    let read = end.min(from.saturating_add(ENTRIES_AT_ONCE));
+    view.visit_entries(from..read, |index, entry| of_entry(&view, index, entry).map(|more| found.extend(more)))?;
     store.put_mentions(read, &found)?;
     Ok(Reading { found, is_whole: read == end })
 }
