@@ -92,7 +92,9 @@ pub mod byte_strings {
 
     struct Written<'a>(&'a [u8]);
 
-    struct Read(Vec<u8>);
+    /// One byte string, for where it stands in no such list.
+    #[derive(Debug)]
+    pub struct ByteString(pub Vec<u8>);
 
     struct Bytes;
 
@@ -107,8 +109,8 @@ pub mod byte_strings {
 
     /// Reads the list.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Vec<u8>>, D::Error> {
-        let list = Vec::<Read>::deserialize(deserializer)?;
-        Ok(list.into_iter().map(|Read(bytes)| bytes).collect())
+        let list = Vec::<ByteString>::deserialize(deserializer)?;
+        Ok(list.into_iter().map(|ByteString(bytes)| bytes).collect())
     }
 
     impl Serialize for Written<'_> {
@@ -117,7 +119,13 @@ pub mod byte_strings {
         }
     }
 
-    impl<'de> Deserialize<'de> for Read {
+    impl Serialize for ByteString {
+        fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            serializer.serialize_bytes(&self.0)
+        }
+    }
+
+    impl<'de> Deserialize<'de> for ByteString {
         fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
             deserializer.deserialize_byte_buf(Bytes).map(Self)
         }

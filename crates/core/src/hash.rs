@@ -5,6 +5,8 @@ use std::{cmp::Ordering, fmt};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
+const PREFIX: &str = "sha256:";
+
 /// A SHA-256 digest, written `sha256:` and 64 lower-case hexadecimal digits.
 #[derive(Clone, Copy, Default, Eq, Hash, PartialEq, Serialize, Deserialize)]
 pub struct Digest([u8; 32]);
@@ -46,13 +48,20 @@ impl Digest {
 
     /// The 64 lower-case hexadecimal digits without the prefix.
     pub fn to_hex(&self) -> String {
-        self.with_hex(str::to_owned)
+        self.spelled(|text| text.get(PREFIX.len()..).unwrap_or_default().to_owned())
     }
 
-    fn with_hex<T>(&self, take: impl FnOnce(&str) -> T) -> T {
-        let mut digits = [0; 64];
-        let written = hex::encode_to_slice(self.0, &mut digits).ok();
-        take(written.and_then(|()| str::from_utf8(&digits).ok()).unwrap_or_default())
+    /// What `take` makes of the prefix and the digits.
+    fn spelled<T>(&self, take: impl FnOnce(&str) -> T) -> T {
+        let mut text = [0; PREFIX.len() + 64];
+        let (prefix, digits) = text.split_at_mut(PREFIX.len());
+        prefix.copy_from_slice(PREFIX.as_bytes());
+        // Without a table or a branch, so that many are made at once.
+        let digit = |value: u8| value.wrapping_add(if value < 10 { b'0' } else { b'a' - 10 });
+        for (pair, byte) in digits.as_chunks_mut().0.iter_mut().zip(self.0) {
+            *pair = [digit(byte >> 4), digit(byte & 0xf)];
+        }
+        take(str::from_utf8(&text).unwrap_or_default())
     }
 
     /// Reads 64 lower-case hexadecimal digits.
@@ -71,7 +80,7 @@ impl Digest {
 
     /// Reads `sha256:` followed by 64 lower-case hexadecimal digits.
     pub fn parse(text: &str) -> Option<Self> {
-        Self::from_hex(text.strip_prefix("sha256:")?)
+        Self::from_hex(text.strip_prefix(PREFIX)?)
     }
 }
 
@@ -93,7 +102,7 @@ impl PartialOrd for Digest {
 
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.with_hex(|digits| write!(f, "sha256:{digits}"))
+        self.spelled(|text| f.write_str(text))
     }
 }
 

@@ -347,8 +347,10 @@ pub fn id_of(file: &[u8]) -> Digest {
 /// Its first line is canonical JSON, so `type` and `v` are the last fields.
 pub fn type_of(file: &[u8]) -> Option<&str> {
     let line = line_of(file);
-    let fields = line.get(..memchr::memmem::rfind(line, br#"","v":"#)?)?;
-    let from = memchr::memmem::rfind(fields, br#""type":""#)?;
+    // Both are a few bytes from the end, which is not worth a searcher.
+    let last = |text: &[u8], part: &[u8]| text.windows(part.len()).rposition(|it| it.iter().eq(part));
+    let fields = line.get(..last(line, br#"","v":"#)?)?;
+    let from = last(fields, br#""type":""#)?;
     str::from_utf8(fields.get(from..)?).ok()?.strip_prefix(r#""type":""#)
 }
 

@@ -21,16 +21,16 @@ impl Subject {
 
     /// Reads a subject's name.
     pub fn parse(text: &str) -> Option<Self> {
-        let (mut parts, mut last) = (1_usize, b'/');
-        let is_made_of_parts = text.bytes().all(|byte| {
-            let is_allowed = match byte {
-                b'/' => last != b'/',
-                _ => byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'),
-            };
-            (parts, last) = (parts.saturating_add(usize::from(byte == b'/')), byte);
-            is_allowed
-        });
-        let is_subject = is_made_of_parts && last != b'/' && parts <= Self::PARTS_MAX && text.len() <= Self::BYTES_MAX;
+        // Without a branch for each byte: every record makes a dozen subjects.
+        let bytes = text.as_bytes();
+        let is_allowed = |byte: u8| (byte | 0x20).is_ascii_lowercase() | matches!(byte, b'-'..=b'9');
+        let are_allowed = bytes.iter().fold(true, |all, byte| all & is_allowed(*byte));
+        let slashes = bytes.iter().fold(0_u8, |count, byte| count.wrapping_add(u8::from(*byte == b'/')));
+        let pairs = bytes.iter().zip(bytes.iter().skip(1));
+        let has_empty_part = pairs.fold(false, |any, (one, next)| any | ((*one == b'/') & (*next == b'/')))
+            || matches!(bytes, [] | [b'/', ..] | [.., b'/']);
+        let is_subject =
+            text.len() <= Self::BYTES_MAX && are_allowed && !has_empty_part && usize::from(slashes) < Self::PARTS_MAX;
         is_subject.then(|| Self(text.into()))
     }
 
@@ -53,9 +53,9 @@ impl fmt::Display for Subject {
     }
 }
 
-/// A subject as the key of a map that is only looked into: it is ordered by its end first.
+/// A subject as the key of a map that is only looked into: it is ordered by a sum of its name first.
 ///
-/// Names begin alike, and to compare two of them whole costs a visit to each.
+/// Names begin alike and many end alike, and to compare two of them whole costs a visit to each.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct SubjectKey(u64, Subject);
 
@@ -63,7 +63,10 @@ impl SubjectKey {
     /// The key of `subject`.
     #[inline]
     pub fn of(subject: &Subject) -> Self {
-        Self(subject.0.as_bytes().last_chunk().copied().map_or(0, u64::from_be_bytes), subject.clone())
+        let name = subject.0.as_bytes();
+        let words = name.as_chunks().0.iter().chain(name.last_chunk());
+        let sum = words.fold(0_u64, |sum, word| sum.rotate_left(5).wrapping_add(u64::from_be_bytes(*word)));
+        Self(sum, subject.clone())
     }
 
     /// The subject.
@@ -126,6 +129,10 @@ mod tests {
         check("a/b/c/d/e/f/g", false);
         check(&"a".repeat(128), true);
         check(&"a".repeat(129), false);
+        check(&format!("{}a", "a/".repeat(256)), false);
+        for sign in '\0'..'\u{200}' {
+            check(&format!("a{sign}b"), sign.is_ascii_alphanumeric() || ".-/".contains(sign));
+        }
         fn check(text: &str, is_subject: bool) {
             assert_eq!(Subject::parse(text).is_some(), is_subject, "{text}");
             assert_eq!(Subject::concat(text.split_inclusive('/')), Subject::parse(text), "{text}");

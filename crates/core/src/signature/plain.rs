@@ -18,7 +18,12 @@ const BEFORE_SIGNATURE: &[u8] = b"\0\0\0\0\0\0\0\x06sha512\0\0\0\x53\0\0\0\x0bss
 
 /// A public key as OpenSSH writes it.
 pub(super) fn key_text(public: &[u8; 32]) -> String {
-    ["ssh-ed25519 ", &BASE64_STANDARD.encode([BEFORE_KEY, public].concat())].concat()
+    let (mut blob, mut digits) = ([0; BEFORE_KEY.len() + 32], [0; (BEFORE_KEY.len() + 32) / 3 * 4]);
+    let (before, key) = blob.split_at_mut(BEFORE_KEY.len());
+    before.copy_from_slice(BEFORE_KEY);
+    key.copy_from_slice(public);
+    let digits = BASE64_STANDARD.encode_slice(blob, &mut digits).ok().and_then(|_| str::from_utf8(&digits).ok());
+    ["ssh-ed25519 ", digits.unwrap_or_default()].concat()
 }
 
 /// The key and the signature in an armour for `namespace`.
