@@ -473,9 +473,7 @@ impl<'a> Act<'a> {
         result: Finding,
         facts: [(&'static str, Value); N],
     ) {
-        let mut found = Found::new(rule, self.citations.cite(rule).0, result);
-        facts.into_iter().for_each(|(name, fact)| found.add(name, fact));
-        self.findings.push(found);
+        self.findings.push(Found::new((rule, self.citations.cite(rule).0), result, facts));
     }
 
     /// Adds a fact to the last finding.

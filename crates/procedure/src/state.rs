@@ -223,6 +223,11 @@ impl SubjectState {
         {
             return true;
         }
+        if let Self::Contribution(contribution) = self
+            && contribution.is_small()
+        {
+            return true;
+        }
         codec::reads_back::<STATE_BYTES_MAX, Self>(self)
     }
 

@@ -31,14 +31,24 @@ pub(super) struct Found {
 }
 
 impl Found {
-    pub(super) const fn new(rule: &'static Rule, clause: String, result: Finding) -> Self {
-        Self { rule, clause, result, facts: Vec::new() }
+    pub(super) fn new<const N: usize>(
+        (rule, clause): (&'static Rule, String),
+        result: Finding,
+        facts: [(&'static str, Value); N],
+    ) -> Self {
+        let mut found = Self { rule, clause, result, facts: Vec::with_capacity(N) };
+        facts.into_iter().for_each(|(name, fact)| found.add(name, fact));
+        found
     }
 
     /// Adds a fact, in the place of one with the same name.
     pub(super) fn add(&mut self, name: &'static str, fact: Value) {
-        self.facts.retain(|(other, _)| *other != name);
-        self.facts.insert(self.facts.partition_point(|(other, _)| *other < name), (name, fact));
+        // Names are short and mostly differ in their first letter, which is not worth a call.
+        let at = self.facts.iter().take_while(|(other, _)| other.bytes().lt(name.bytes())).count();
+        match self.facts.get_mut(at) {
+            Some((other, old)) if *other == name => *old = fact,
+            Some(_) | None => self.facts.insert(at, (name, fact)),
+        }
     }
 
     fn into_line(self) -> FindingLine {

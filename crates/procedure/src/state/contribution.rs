@@ -108,6 +108,15 @@ pub struct Contribution {
 }
 
 impl Contribution {
+    /// Whether it is as it comes in, with a few kilobytes at most, and all of types that hold nothing but what they read.
+    pub(super) fn is_small(&self) -> bool {
+        let has_lists = !(self.waivers.is_empty()
+            && self.parts.is_empty()
+            && self.patents.is_empty()
+            && self.taken_into.is_empty());
+        !has_lists && self.allocation.is_none() && self.disposal.is_none() && self.sources.len() <= Self::SOURCES_MAX
+    }
+
     /// The manifests of all its texts.
     pub(crate) fn manifests(&mut self) -> impl Iterator<Item = &mut Text<Digest>> {
         self.parts.iter_mut().map(|part| &mut part.manifest).chain([&mut self.manifest])

@@ -1,7 +1,14 @@
 //! Values that are written as text: in a record's body, in state, and in findings.
 
-use std::{borrow::Cow, fmt, marker::PhantomData, str, sync::Arc};
+use std::{
+    borrow::Cow,
+    fmt::{self, Write as _},
+    marker::PhantomData,
+    str,
+    sync::Arc,
+};
 
+use arrayvec::ArrayString;
 use plenary_core::{CosignerKey, Date, Digest, LogKey, MemberKey, Moment, Name, Subject, note};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{
@@ -38,7 +45,12 @@ impl<T: fmt::Display> fmt::Display for Text<T> {
 
 impl<T: fmt::Display> Serialize for Text<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(&self.0)
+        // Most are short, and bincode would allocate for each.
+        let mut short = ArrayString::<128>::new();
+        match write!(short, "{}", self.0) {
+            Ok(()) => serializer.serialize_str(&short),
+            Err(fmt::Error) => serializer.collect_str(&self.0),
+        }
     }
 }
 
@@ -425,6 +437,14 @@ pub(crate) fn deliverable_of(number: &Number) -> Option<Label> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_text_of_any_length_is_written_whole() {
+        for length in [1, 128, 129, Title::BYTES_MAX] {
+            let title = "a".repeat(length);
+            assert_eq!(serde_json::to_value(Text(Title::parse(&title).unwrap())).unwrap(), title);
+        }
+    }
 
     #[test]
     fn only_the_form_is_read() {
