@@ -196,7 +196,7 @@ impl Writer {
             self.synced = 0;
             self.previous = Digest::ZERO;
         }
-        self.frame(&entry.encode()?)
+        self.frame(entry.append_to(vec![0; FRAME_HEAD])?)
     }
 
     /// The file has been preallocated up to `capacity` bytes.
@@ -208,7 +208,7 @@ impl Writer {
     /// synced: it tells a later recovery what to expect.
     pub fn synced(&mut self) -> Result<Write, JournalError> {
         self.synced = self.sequence;
-        self.frame(&[])
+        self.frame(vec![0; FRAME_HEAD])
     }
 
     /// Remembers a cosigned head. The write must be synced before the cosignature is sent.
@@ -220,9 +220,11 @@ impl Writer {
         Ok(Write { offset, bytes: self.slot.encode()? })
     }
 
-    fn frame(&mut self, payload: &[u8]) -> Result<Write, JournalError> {
+    /// Makes a frame of `bytes`, which have room for its head before the payload: that may be a whole block.
+    fn frame(&mut self, mut bytes: Vec<u8>) -> Result<Write, JournalError> {
+        let (room, payload) = bytes.split_at_mut_checked(FRAME_HEAD).ok_or(JournalError::Full)?;
         let length = u32::try_from(payload.len()).map_err(|_| JournalError::Full)?;
-        let mut bytes = [
+        let head = [
             FRAME_MAGIC.as_slice(),
             &length.to_le_bytes(),
             &self.height.as_u64().to_le_bytes(),
@@ -231,9 +233,8 @@ impl Writer {
             self.previous.as_bytes(),
         ]
         .concat();
-        let digest = self.digest(&bytes, payload);
-        bytes.extend_from_slice(digest.as_bytes());
-        bytes.extend_from_slice(payload);
+        let digest = self.digest(&head, payload);
+        room.iter_mut().zip(head.iter().chain(digest.as_bytes())).for_each(|(place, byte)| *place = *byte);
         let end = self.offset.saturating_add(aligned(bytes.len()));
         if end > self.capacity {
             return Err(JournalError::Full);
@@ -323,17 +324,18 @@ impl Entry {
     const TIMEOUT: u8 = 4;
     const WITHHELD: u8 = 5;
 
-    fn encode(&self) -> Result<Vec<u8>, CodecError> {
+    fn append_to(&self, mut bytes: Vec<u8>) -> Result<Vec<u8>, CodecError> {
         let (kind, message) = match self {
             Self::Vote(vote) => (Self::VOTE, Message::Vote(vote.clone())),
             Self::Proposal(proposal) => (Self::PROPOSAL, Message::Proposal(proposal.clone())),
             Self::Polka(votes) => (Self::POLKA, Message::Bundle(votes.clone())),
             Self::Withheld(proposal) => (Self::WITHHELD, Message::Proposal(proposal.clone())),
             Self::Timeout { round, kind } => {
-                return Ok([vec![Self::TIMEOUT], codec::encode::<16, (Round, TimeoutKind)>(&(*round, *kind))?].concat());
+                bytes.push(Self::TIMEOUT);
+                return codec::append::<16, (Round, TimeoutKind)>(&(*round, *kind), &mut bytes).map(|()| bytes);
             }
         };
-        let mut bytes = vec![kind];
+        bytes.push(kind);
         wire::append(&message, &mut bytes).map(|()| bytes)
     }
 
