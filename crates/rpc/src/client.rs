@@ -3,7 +3,7 @@
 //! It speaks HTTP/1.1 over one connection that it keeps. Everything that it is
 //! told can be checked without trusting the node; checking is the caller's matter.
 
-use std::{pin::Pin, time::Duration};
+use std::{collections::BTreeMap, pin::Pin, time::Duration};
 
 use http_body_util::{BodyExt as _, Full, Limited};
 use hyper::{
@@ -13,7 +13,7 @@ use hyper::{
     header,
 };
 use plenary_core::{Digest, Height, MemberKey, Name, Subject, Tile};
-use serde::{Deserialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 use thiserror::Error;
 use tokio::{
@@ -56,8 +56,28 @@ struct Sent {
 }
 
 impl Sent {
-    fn call(call: &Value) -> Self {
-        Self { method: "POST", path: "/rpc".to_owned(), body: call.to_string() }
+    fn call(call: &impl Serialize) -> Self {
+        // Calls are made of texts, numbers and JSON, all of which can be written.
+        Self { method: "POST", path: "/rpc".to_owned(), body: serde_json::to_string(call).unwrap_or_default() }
+    }
+
+    fn submissions(records: &[&str]) -> Self {
+        let call = |record| Call::new("ledger_submitRecord", BTreeMap::from([("record", record)]));
+        Self::call(&records.iter().map(call).collect::<Vec<_>>())
+    }
+}
+
+#[derive(Serialize)]
+struct Call<'a, P> {
+    id: u8,
+    jsonrpc: &'static str,
+    method: &'a str,
+    params: P,
+}
+
+impl<'a, P> Call<'a, P> {
+    const fn new(method: &'a str, params: P) -> Self {
+        Self { id: 1, jsonrpc: "2.0", method, params }
     }
 }
 
@@ -216,7 +236,7 @@ impl Client {
 
     /// Calls any method with parameters by name.
     pub async fn call(&self, method: &str, params: Value, wait: Duration) -> Result<Value, ClientError> {
-        let call = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
+        let call = Call::new(method, params);
         let (_, body) = self.send(Sent::call(&call), CALL_TIMEOUT.saturating_add(wait)).await?;
         self.answer(&body)
     }
@@ -336,9 +356,7 @@ impl Client {
 
     /// `ledger_submitRecord` for many records in one batch, none of which is waited for; an answer for each
     pub async fn submit_all(&self, records: &[&str]) -> Result<Vec<Result<Submission, ClientError>>, ClientError> {
-        let call = |record: &&str| json!({ "jsonrpc": "2.0", "id": 1, "method": "ledger_submitRecord", "params": { "record": record } });
-        let calls: Vec<Value> = records.iter().map(call).collect();
-        let (_, body) = self.send(Sent::call(&Value::Array(calls)), CALL_TIMEOUT).await?;
+        let (_, body) = self.send(Sent::submissions(records), CALL_TIMEOUT).await?;
         let Ok(answers) = serde_json::from_slice::<Vec<Answer>>(&body) else {
             // A batch that is refused as a whole has one answer.
             return self.answer(&body).and_then(|_| Err(self.protocol(ProtocolProblem::Form)));

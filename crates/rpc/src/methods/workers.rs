@@ -10,7 +10,7 @@ use std::{
 use tokio::{sync::oneshot, task::spawn_blocking};
 
 /// How many jobs that wait are done before their results are handed over.
-pub(super) const AT_ONCE: usize = 16;
+pub(super) const AT_ONCE: usize = 32;
 
 /// Work, which leaves the handing over of its result.
 type Job = Box<dyn FnOnce() -> Box<dyn FnOnce()> + Send>;

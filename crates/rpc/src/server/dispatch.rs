@@ -145,8 +145,11 @@ where
 
     async fn carry_out_batch(&self, batch: Batch<'_>) -> MethodResponse {
         let deadline = deadline();
+        let is_record = |entry: &BatchEntry<'_>| entry.method_name() == "ledger_submitRecord";
+        let are_records = batch.iter().all(|entry| entry.as_ref().is_ok_and(is_record));
+        let parallel = if are_records { limits::RECORDS_PARALLEL } else { limits::BATCH_PARALLEL };
         let answers: Vec<_> = batch.into_iter().map(|entry| self.answer(entry, deadline)).collect();
-        let answers = stream::iter(answers).buffered(limits::BATCH_PARALLEL);
+        let answers = stream::iter(answers).buffered(parallel);
         let mut answers = std::pin::pin!(answers);
         let size = usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX);
         let (mut responses, mut permits) = (BatchResponseBuilder::new_with_limit(size), Vec::new());

@@ -230,6 +230,16 @@ type Unsound = (Fault, Option<Json>);
 fn count(body: Bytes) -> Result<Calls, Unsound> {
     let parse = || (Fault::new(Reason::PARSE, "the body is not JSON"), None);
     let text = str::from_utf8(&body).map_err(|_| parse())?;
+    // Nearly every body is a call, or a batch of nothing else, which one reading tells.
+    let usual = match body.first() {
+        Some(b'{') => serde_json::from_str::<types::Request<'_>>(text).ok().map(|_| 1),
+        Some(b'[') => serde_json::from_str::<Vec<types::Request<'_>>>(text).ok().map(|calls| calls.len()),
+        Some(_) | None => None,
+    };
+    if let Some(number) = usual {
+        dispatch::check_batch(number).map_err(|fault| (fault, None))?;
+        return Ok(Calls { number, body });
+    }
     let value: &RawValue = serde_json::from_str(text).map_err(|_| parse())?;
     if !value.get().starts_with('[') {
         let is_sound = is_call(value);
