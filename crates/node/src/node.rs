@@ -13,13 +13,14 @@ mod mempool;
 mod message_log;
 mod messages;
 mod outlines;
+mod pacing;
 mod record_gossip;
 pub(crate) mod rejoining;
 mod sync;
 mod timers;
 mod verification;
 
-use std::{collections::VecDeque, sync::Arc, time::Duration};
+use std::{collections::VecDeque, future::ready, sync::Arc, time::Duration};
 
 use plenary_consensus::{CommitCertificate, Effect, Input, Message, Replica, Round};
 use plenary_core::{Block, Height, VerifiedRecord, record::type_of};
@@ -45,6 +46,7 @@ use self::{
     mempool::Mempool,
     messages::Arrival,
     outlines::Outlines,
+    pacing::Pacing,
     record_gossip::{MESSAGE_BYTES_MAX, RecordGossip},
     rejoining::Rejoining,
     sync::BlockSync,
@@ -76,6 +78,8 @@ enum Event {
     Submit(Box<Submit>),
     /// Records of another node have been verified.
     Verified,
+    /// Blocks that were fetched wait for their turn.
+    Fetched,
     /// A witness has answered, or did not.
     Witness(Box<WitnessReply>),
     /// A moment has come that the replica or another part waits for.
@@ -109,6 +113,7 @@ pub(crate) struct Node {
     /// Messages whose records are being verified, the oldest first.
     arrivals: VecDeque<Arrival>,
     outlines: Outlines,
+    pacing: Pacing,
     sync: BlockSync,
     checkpoints: Checkpoints,
     peers: Peers,
@@ -135,6 +140,7 @@ impl Node {
             verifiers,
             arrivals: VecDeque::new(),
             outlines: Outlines::default(),
+            pacing: Pacing::default(),
             sync: BlockSync::new(Arc::clone(&shared), net.clone(), runtime),
             checkpoints: Checkpoints::new(Arc::clone(&shared), net.clone(), witnesses)?,
             peers: Peers::new(Arc::clone(&shared), net.clone()),
@@ -162,6 +168,12 @@ impl Node {
                     self.on_submit(std::iter::once(*submit).chain(others).collect())?;
                 }
                 Event::Verified => self.take_arrivals(usize::MAX)?,
+                Event::Fetched => {
+                    let next = self.sync.next_block();
+                    self.inputs.extend(
+                        next.map(|(block, certificate)| Input::Certified { block: Arc::new(block), certificate }),
+                    );
+                }
                 Event::Witness(reply) => self.checkpoints.receive_reply(&self.signer, &reply)?,
                 Event::Wake => self.on_wake()?,
                 Event::Stop => return Ok(()),
@@ -171,6 +183,9 @@ impl Node {
                 self.gossip.send(clock::now());
             }
             self.fill_in_outlines()?;
+            if self.pacing.releases(self.mempool.len(), clock::now()) {
+                self.inputs.push_back(Input::RecordsWaiting);
+            }
             self.carry_on()?;
         }
     }
@@ -179,7 +194,7 @@ impl Node {
     async fn next(&self, sources: &mut Sources) -> Event {
         let now = clock::now();
         let Some(due) = self.timers.next(now) else { return Event::Wake };
-        let others = [self.gossip.due(), self.outlines.due(), self.checkpoints.due()];
+        let others = [self.gossip.due(), self.outlines.due(), self.pacing.due(), self.checkpoints.due()];
         let wake = others.into_iter().flatten().fold(due, Ord::min);
         // In no order, so that neither members nor other nodes can be kept from being heard.
         tokio::select! {
@@ -187,6 +202,7 @@ impl Node {
             event = sources.net.next() => event.map_or(Event::Stop, |event| Event::Net(Box::new(event))),
             Some(submit) = sources.submit.recv() => Event::Submit(Box::new(submit)),
             () = self.verifiers.progress(), if !self.arrivals.is_empty() => Event::Verified,
+            () = ready(()), if self.sync.is_catching_up() => Event::Fetched,
             Some(reply) = sources.witnesses.recv() => Event::Witness(Box::new(reply)),
             () = sleep(Duration::from_millis(wake.ms_since(now))) => Event::Wake,
         }
@@ -202,7 +218,6 @@ impl Node {
             self.rejoin()?;
         }
         self.shared.counters.in_round(self.replica.round().unwrap_or(Round::FIRST));
-        self.sync.finish_answer();
         let participation = self.replica.participation();
         self.shared.status.update(|status| {
             if status.participation.is_none_or(|(last, _)| last != participation) {
@@ -251,7 +266,9 @@ impl Node {
             Effect::Sync => self.signer.sync()?,
             Effect::Send(message) => self.send(&message),
             Effect::Build { height, round, time } => {
-                let block = self.executor.build((height, round, time), &mut self.mempool)?;
+                let is_held = self.pacing.holds(self.mempool.len(), clock::now());
+                let block =
+                    if is_held { None } else { self.executor.build((height, round, time), &mut self.mempool)? };
                 self.inputs.push_back(Input::Built { height, round, block });
             }
             Effect::Execute(block) => {
@@ -286,13 +303,14 @@ impl Node {
         let _stage = self.shared.stages.enter(Stage::Store);
         let delta = self.executor.finish(block, &mut self.mempool)?;
         let bytes = certificate.encode().map_err(|_| NodeError::Unsound("a certificate cannot be encoded"))?;
-        if block.records.iter().any(|file| type_of(file) == Some(RecordType::DETERMINE.as_str())) {
+        let types: Vec<&str> = block.records.iter().filter_map(|file| type_of(file)).collect();
+        if types.contains(&RecordType::DETERMINE.as_str()) {
             self.shared.determined.send_replace(block.header.height);
         }
         self.signer.sync_guard()?;
         let (begun, parent) = (Instant::now(), self.shared.store.head());
         self.shared.store.commit(block, &bytes, &delta)?;
-        self.shared.counters.committed(&delta, begun.elapsed());
+        self.shared.counters.committed(&types, begun.elapsed());
         let height = block.header.height;
         if !self.sync.is_catching_up() {
             self.shared.decided(certificate, &self.shared.schedule().at(height).set);
@@ -307,17 +325,15 @@ impl Node {
             self.shared.submissions.lapsed(&lapsed);
         }
         self.note_waiting();
+        self.pacing.committed(block.records.len(), clock::now());
         self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
-        let fetched = self.sync.committed(height);
+        self.sync.committed(height);
         self.follow_schedule(&delta)?;
         self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
         self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
         self.inputs.push_back(Input::Committed { height, next });
-        if let Some((block, certificate)) = fetched {
-            self.inputs.push_back(Input::Certified { block: Arc::new(block), certificate });
-        }
         self.offer_records()
     }
 
@@ -456,10 +472,14 @@ impl Node {
         if self.shared.status.is_disk_full() {
             return Ok(Err(ViewError::Unable("its disk is nearly full")));
         }
-        if let Some(index) = view.record_index(&id)? {
+        let tried = trial.refusal(&record);
+        // No trial takes a record that the ledger has.
+        if !matches!(tried, Ok(None))
+            && let Some(index) = view.record_index(&id)?
+        {
             return Ok(Ok(Submission::Final { index }));
         }
-        let refusal = match trial.refusal(&record) {
+        let refusal = match tried {
             Err(ExecuteError::Edition(_)) => return Ok(Err(ViewError::Unable("its program lacks the rules in force"))),
             refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.raw())),
         };
@@ -505,11 +525,7 @@ impl Node {
                 }
             }
             NetEvent::Response { peer, id, bytes } => match self.sync.receive(peer, id, &bytes) {
-                Ok(None) => {}
-                Ok(Some((block, certificate))) => {
-                    self.executor.expect(std::iter::once(&block).chain(self.sync.fetched()), &self.mempool);
-                    self.inputs.push_back(Input::Certified { block: Arc::new(block), certificate });
-                }
+                Ok(()) => self.executor.expect(self.sync.fetched(), &self.mempool),
                 Err(error) => self.peers.report(peer, "answer", &error),
             },
             NetEvent::RequestFailed { peer, id, reason } => self.sync.request_failed(peer, id, reason),

@@ -1,7 +1,10 @@
 //! The messages with which a node that has fallen behind gets certified blocks from others; a backup is made of them, too.
 
 use plenary_consensus::CommitCertificate;
-use plenary_core::{Block, CodecError, Height, codec};
+use plenary_core::{
+    Block, CodecError, Height,
+    codec::{self, byte_strings::ByteString},
+};
 use plenary_store::View;
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +36,7 @@ impl Request {
 
 /// Encoded blocks and their certificates, from the height asked for on.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Answer(Vec<(Vec<u8>, Vec<u8>)>);
+pub(crate) struct Answer(Vec<(ByteString, ByteString)>);
 
 impl Answer {
     /// As many blocks of a ledger from a height on as there is room for, and the height after them.
@@ -54,10 +57,10 @@ impl Answer {
     /// Adds a block if there is room for it; whether there was.
     pub(crate) fn push(&mut self, block: Vec<u8>, certificate: Vec<u8>) -> bool {
         const OVERHEAD: usize = 16;
-        let size = |(block, certificate): &(Vec<u8>, Vec<u8>)| {
+        let size = |(ByteString(block), ByteString(certificate)): &(ByteString, ByteString)| {
             block.len().saturating_add(certificate.len()).saturating_add(OVERHEAD)
         };
-        let pair = (block, certificate);
+        let pair = (ByteString(block), ByteString(certificate));
         let used: usize = self.0.iter().map(size).fold(OVERHEAD, usize::saturating_add);
         let fits = used.saturating_add(size(&pair)) <= ANSWER_BYTES_MAX && self.0.len() < ANSWER_BLOCKS_MAX;
         if fits {
@@ -73,7 +76,7 @@ impl Answer {
     /// Reads an answer; the certificates are not verified yet.
     pub(crate) fn decode(bytes: &[u8]) -> Result<Vec<(Block, CommitCertificate)>, CodecError> {
         let answer = codec::decode::<ANSWER_BYTES_MAX, Self>(bytes)?;
-        let pair = |(block, certificate): &(Vec<u8>, Vec<u8>)| {
+        let pair = |(ByteString(block), ByteString(certificate)): &(ByteString, ByteString)| {
             Ok((Block::decode(block)?, CommitCertificate::decode(certificate)?))
         };
         answer.0.iter().map(pair).collect()
@@ -101,7 +104,9 @@ mod tests {
     #[test]
     fn malformed_answers_are_refused() {
         assert_eq!(Answer::decode(&[0xff; 9]).unwrap_err(), CodecError::Malformed);
-        let nonsense = Answer(vec![(vec![1, 2, 3], vec![4])]).encode().unwrap();
+        let nonsense = Answer(vec![(ByteString(vec![1, 2, 3]), ByteString(vec![4]))]).encode().unwrap();
+        // Released programs write lists of numbers.
+        assert_eq!(nonsense, codec::encode::<64, _>(&vec![(vec![1_u8, 2, 3], vec![4_u8])]).unwrap());
         assert_eq!(Answer::decode(&nonsense).unwrap_err(), CodecError::Malformed);
         assert_eq!(Request::decode(&[0; 9]), Err(CodecError::Trailing(1)));
     }

@@ -37,6 +37,8 @@ pub(crate) struct BlockExecutor {
     verifiers: Verifiers,
     /// The records of the blocks that were fetched last, verified while earlier ones are executed.
     ahead: BTreeMap<BlockId, BlockRecords>,
+    /// The records of the block that was last made of an outline.
+    outlined: Option<(BlockId, Vec<VerifiedRecord>)>,
 }
 
 /// The records of a block, while those are verified that do not wait here.
@@ -67,12 +69,22 @@ impl BlockRecords {
 impl BlockExecutor {
     /// Nothing was executed yet; `validator` proposes this node's blocks.
     pub(crate) const fn new(shared: Arc<Shared>, validator: ValidatorKey, verifiers: Verifiers) -> Self {
-        Self { shared, validator, deltas: BTreeMap::new(), verifiers, ahead: BTreeMap::new() }
+        Self { shared, validator, deltas: BTreeMap::new(), verifiers, ahead: BTreeMap::new(), outlined: None }
     }
 
-    /// Has the records of fetched blocks verified ahead, in the place of those that were fetched before.
+    /// Keeps the records that a block was made of, so that they need not be looked for by their bytes.
+    pub(crate) fn filled_in(&mut self, block: BlockId, records: Vec<VerifiedRecord>) {
+        self.outlined = Some((block, records));
+    }
+
+    /// Has the records of fetched blocks verified ahead, and forgets those of all others.
     pub(crate) fn expect<'a>(&mut self, blocks: impl Iterator<Item = &'a Block>, mempool: &Mempool) {
-        self.ahead = blocks.map(|block| (block.id(), BlockRecords::begin(block, mempool, &self.verifiers))).collect();
+        let mut begun = std::mem::take(&mut self.ahead);
+        for block in blocks {
+            let records = begun.remove(&block.id());
+            self.ahead
+                .insert(block.id(), records.unwrap_or_else(|| BlockRecords::begin(block, mempool, &self.verifiers)));
+        }
     }
 
     /// Whether one of the waiting records can be taken, so that a height may begin.
@@ -207,6 +219,9 @@ impl BlockExecutor {
 
     fn records_of(&mut self, block: &Block, mempool: &mut Mempool) -> Result<Vec<VerifiedRecord>, RecordError> {
         let _stage = self.shared.stages.enter(Stage::Receive);
+        if let Some((_, records)) = self.outlined.take_if(|(id, _)| *id == block.id()) {
+            return Ok(records);
+        }
         if let Some(records) = self.ahead.remove(&block.id()) {
             return records.finish(|_| ());
         }

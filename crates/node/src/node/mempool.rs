@@ -55,7 +55,6 @@ pub(crate) enum MempoolError {
 #[derive(Debug)]
 struct PendingRecord {
     record: VerifiedRecord,
-    signer: Name,
     /// Its place in the order in which records came in.
     arrival: u64,
     /// The height that was to be decided when it came in.
@@ -90,10 +89,10 @@ impl Mempool {
             return Err(MempoolError::Full);
         }
         // A record file has at least one signer, or it was not read.
-        let Some(signer) = record.raw().heading().signers.first().map(|signer| signer.who.clone()) else {
+        let Some(signer) = record.raw().heading().signers.first() else {
             return Err(MempoolError::SignerFull);
         };
-        let queue = self.queues.entry(signer.clone()).or_default();
+        let queue = self.queues.entry(signer.who.clone()).or_default();
         if queue.len() >= RECORDS_PER_SIGNER_MAX {
             return Err(MempoolError::SignerFull);
         }
@@ -102,7 +101,7 @@ impl Mempool {
         queue.insert(arrival, id);
         self.lasting = self.lasting.min(record.raw().heading().expires);
         self.arrivals.insert(arrival, id);
-        self.records.insert(id, PendingRecord { record, signer, arrival, since: height, senders: Vec::new() });
+        self.records.insert(id, PendingRecord { record, arrival, since: height, senders: Vec::new() });
         self.bytes = bytes;
         Ok(())
     }
@@ -123,13 +122,15 @@ impl Mempool {
 
     /// Lets a record go, if it is here.
     pub(crate) fn remove(&mut self, id: &Digest) {
-        let Some(PendingRecord { record, signer, arrival, .. }) = self.records.remove(id) else { return };
+        let Some(PendingRecord { record, arrival, .. }) = self.records.remove(id) else { return };
         self.bytes = self.bytes.saturating_sub(record.raw().bytes().len());
         self.arrivals.remove(&arrival);
-        if let Some(queue) = self.queues.get_mut(&signer) {
+        if let Some(signer) = record.raw().heading().signers.first()
+            && let Some(queue) = self.queues.get_mut(&signer.who)
+        {
             queue.remove(&arrival);
             if queue.is_empty() {
-                self.queues.remove(&signer);
+                self.queues.remove(&signer.who);
             }
         }
     }

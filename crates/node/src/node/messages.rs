@@ -126,7 +126,8 @@ impl Node {
             if is_last_try {
                 self.take_arrivals(0)?;
             }
-            for (author, proposal) in self.outlines.fill_in(&self.mempool, self.replica.height()) {
+            for (author, (proposal, records)) in self.outlines.fill_in(&self.mempool, self.replica.height()) {
+                self.executor.filled_in(proposal.head.block, records);
                 self.hear(author, Message::Proposal(proposal));
             }
         }

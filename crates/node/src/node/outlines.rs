@@ -11,7 +11,8 @@ use std::{
 
 use plenary_consensus::{Proposal, ProposalHead};
 use plenary_core::{
-    Block, BlockId, CodecError, Digest, Header, Height, Moment, block::LARGE_BLOCK_BYTES_MAX, codec, record::id_of,
+    Block, BlockId, CodecError, Digest, Header, Height, Moment, VerifiedRecord, block::LARGE_BLOCK_BYTES_MAX, codec,
+    record::id_of,
 };
 use plenary_net::PeerName;
 use serde::{Deserialize, Serialize};
@@ -55,6 +56,9 @@ impl OutlineMessage {
         bytes.strip_prefix(&[KIND]).map(codec::decode::<MESSAGE_BYTES_MAX, Self>)
     }
 }
+
+/// A whole proposal, and its records as they were verified.
+pub(crate) type FilledIn = (Proposal, Vec<VerifiedRecord>);
 
 /// This node's last proposal, and the outlines of others that wait for their records.
 #[derive(Default)]
@@ -102,7 +106,7 @@ impl Outlines {
     /// The proposals whose records are all here by now, with their senders.
     ///
     /// The replica has a use for those of `height` and the next; the others are given up.
-    pub(crate) fn fill_in(&mut self, mempool: &Mempool, height: Height) -> Vec<(PeerName, Proposal)> {
+    pub(crate) fn fill_in(&mut self, mempool: &Mempool, height: Height) -> Vec<(PeerName, FilledIn)> {
         let mut whole = Vec::new();
         self.waiting.retain(|peer, waiting| {
             let of = waiting.outline.head.height;
@@ -128,7 +132,7 @@ impl Outlines {
 
 impl Waiting {
     /// Looks for the records that were missing; the proposal, if there are no more.
-    fn go_on(&mut self, mempool: &Mempool) -> Option<Proposal> {
+    fn go_on(&mut self, mempool: &Mempool) -> Option<FilledIn> {
         let (before, records) = (self.found?, &self.outline.records);
         let more = records.iter().skip(before).take_while(|id| mempool.get(id).is_some()).count();
         self.found = Some(before.saturating_add(more)).filter(|found| *found < records.len());
@@ -138,16 +142,17 @@ impl Waiting {
 
 impl Outline {
     /// The proposal, if the files that wait here under these ids are the ones that the header names.
-    fn filled_in(&self, mempool: &Mempool) -> Option<Proposal> {
-        let files: Vec<_> = self.records.iter().map(|id| Some(mempool.get(id)?.raw())).collect::<Option<_>>()?;
-        let bytes: usize = files.iter().map(|file| file.bytes().len()).sum();
-        let digest = Block::digest_of_files(files.iter().map(|file| file.digest()));
+    fn filled_in(&self, mempool: &Mempool) -> Option<FilledIn> {
+        let found: Vec<_> = self.records.iter().map(|id| mempool.get(id).cloned()).collect::<Option<_>>()?;
+        let files = || found.iter().map(VerifiedRecord::raw);
+        let bytes: usize = files().map(|file| file.bytes().len()).sum();
+        let digest = Block::digest_of_files(files().map(|file| file.digest()));
         if LARGE_BLOCK_BYTES_MAX < bytes || digest != self.header.records {
             return None;
         }
-        let records = files.iter().map(|file| file.bytes().to_vec()).collect();
+        let records = files().map(|file| file.bytes().to_vec()).collect();
         let block = Arc::new(Block { header: self.header.clone(), records });
-        Some(Proposal { head: self.head.clone(), block }).filter(Proposal::is_coherent)
+        Some(Proposal { head: self.head.clone(), block }).filter(Proposal::is_coherent).map(|it| (it, found))
     }
 }
 
@@ -210,7 +215,7 @@ mod tests {
         let mut outlines = having(&proposal(&records));
         assert_eq!(outlines.fill_in(&waiting(&records[..11]), HEIGHT), []);
         assert_eq!(outlines.take_overdue(NOW.plus_ms(PATIENCE_MS - 1)), []);
-        assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), proposal(&records))]);
+        assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), (proposal(&records), records))]);
         assert_eq!(outlines.due(), None);
     }
 

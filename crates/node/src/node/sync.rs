@@ -37,6 +37,10 @@ pub(crate) struct BlockSync {
     fetched: VecDeque<CertifiedBlock>,
     /// The node whose answer is being worked off, and the last block before it.
     answered: Option<(PeerName, Height)>,
+    /// The height of the block that the replica was told last.
+    told: Option<Height>,
+    /// The answer after that one, whose records are verified meanwhile; no further one is asked for until its turn.
+    ahead: Option<(PeerName, Vec<CertifiedBlock>)>,
 }
 
 impl BlockSync {
@@ -51,6 +55,8 @@ impl BlockSync {
             asked: None,
             fetched: VecDeque::new(),
             answered: None,
+            told: None,
+            ahead: None,
         }
     }
 
@@ -87,24 +93,50 @@ impl BlockSync {
         self.answered.is_some()
     }
 
-    /// Takes note that this node has committed `height`; the fetched block after it, if there is one.
-    pub(crate) fn committed(&mut self, height: Height) -> Option<CertifiedBlock> {
+    /// Takes note that this node has committed `height`.
+    pub(crate) fn committed(&mut self, height: Height) {
         self.search.reached(height);
         self.note_target();
-        self.next_fetched(height)
     }
 
-    /// Looks for another peer if the last answer led no further.
-    pub(crate) fn finish_answer(&mut self) {
-        let Some((peer, tip)) = self.answered.take() else { return };
+    /// The fetched block that follows on the last one here; the replica has dealt with the one before.
+    pub(crate) fn next_block(&mut self) -> Option<CertifiedBlock> {
+        let tip = self.shared.store.head().height;
+        // After a block that was of no use, the rest of its answer is of none either.
+        let goes_on = self.told.take().is_none_or(|told| told <= tip);
+        let next = if goes_on { self.next_fetched(tip) } else { None };
+        self.told = next.as_ref().map(|(block, _)| block.header.height);
+        if next.is_none() {
+            self.finish_answer(tip);
+        }
+        next
+    }
+
+    /// Goes on with the next answer, and looks for another peer if the last one led no further.
+    fn finish_answer(&mut self, tip: Height) {
+        let Some((peer, before)) = self.answered.take() else { return };
         self.fetched.clear();
-        if self.shared.store.head().height <= tip {
+        if tip <= before {
             debug!(%peer, "a peer sent no blocks, or none that can be used");
             self.search.failed(peer);
         } else {
             self.search.served();
         }
+        // It is no fault of its sender's if the answer before it ended too early.
+        if let Some((peer, blocks)) = self.ahead.take().filter(|(_, blocks)| last_after(tip, blocks).is_some()) {
+            self.begin_answer(peer, blocks);
+        }
         self.fetch();
+    }
+
+    fn begin_answer(&mut self, peer: PeerName, blocks: Vec<CertifiedBlock>) {
+        let tip = self.shared.store.head().height;
+        self.answered = Some((peer, tip));
+        // The next answer travels while this one is worked off.
+        if let Some(last) = last_after(tip, &blocks) {
+            self.ask_after(last);
+        }
+        self.fetched = blocks.into();
     }
 
     /// Has a request for blocks answered beside the loop, since no vote shall wait while they are read.
@@ -120,37 +152,23 @@ impl BlockSync {
         Ok(())
     }
 
-    /// Takes the answer of a peer; its first block that is of use, if there is one.
-    pub(crate) fn receive(
-        &mut self,
-        peer: PeerName,
-        id: QueryId,
-        bytes: &[u8],
-    ) -> Result<Option<CertifiedBlock>, CodecError> {
+    /// Takes the answer of a peer.
+    pub(crate) fn receive(&mut self, peer: PeerName, id: QueryId, bytes: &[u8]) -> Result<(), CodecError> {
         if self.asked.take_if(|(asked, _)| *asked == id).is_none() {
-            return Ok(None);
+            return Ok(());
         }
-        let tip = self.shared.store.head().height;
-        match Answer::decode(bytes) {
-            Ok(blocks) => {
-                self.answered = Some((peer, tip));
-                // The next answer travels while this one is worked off.
-                if let Some((last, _)) = blocks.last().filter(|(last, _)| tip < last.header.height) {
-                    self.ask_after(last.header.height);
-                }
-                self.fetched = blocks.into();
-                Ok(self.next_fetched(tip))
-            }
-            Err(error) => {
-                self.search.failed(peer);
-                Err(error)
-            }
+        let blocks = Answer::decode(bytes).inspect_err(|_| self.search.failed(peer))?;
+        if self.is_catching_up() {
+            self.ahead = Some((peer, blocks));
+        } else {
+            self.begin_answer(peer, blocks);
         }
+        Ok(())
     }
 
-    /// The blocks of the last answer that are still to come.
+    /// The fetched blocks that are still to come.
     pub(crate) fn fetched(&self) -> impl Iterator<Item = &Block> {
-        self.fetched.iter().map(|(block, _)| block)
+        self.fetched.iter().chain(self.ahead.iter().flat_map(|(_, blocks)| blocks)).map(|(block, _)| block)
     }
 
     /// Asks another peer after a request has failed.
@@ -175,7 +193,7 @@ impl BlockSync {
 
     /// Asks a peer for the blocks that this node has not got, if there are any.
     fn fetch(&mut self) {
-        if self.fetched.is_empty() {
+        if !self.is_catching_up() {
             self.ask_after(self.shared.store.head().height);
         }
         self.note_target();
@@ -211,6 +229,13 @@ impl BlockSync {
     fn some_correct(&self) -> usize {
         self.shared.schedule().current.set.some_correct()
     }
+}
+
+/// The height that `blocks` lead to, if the one after `tip` is among them.
+fn last_after(tip: Height, blocks: &[CertifiedBlock]) -> Option<Height> {
+    let mut heights = blocks.iter().map(|(block, _)| block.header.height);
+    let next = heights.find(|height| Some(*height) == tip.next())?;
+    Some(heights.next_back().unwrap_or(next))
 }
 
 fn respond(shared: &Shared, net: &Handle, request: Request, id: RequestId) {

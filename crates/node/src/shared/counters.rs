@@ -7,11 +7,7 @@
 use std::{sync::atomic::AtomicU64, time::Duration};
 
 use plenary_consensus::{CommitCertificate, Round, ValidatorSet};
-use plenary_core::record::type_of;
-use plenary_procedure::{
-    execute::Delta,
-    record::{RecordType, Refusal},
-};
+use plenary_procedure::record::{RecordType, Refusal};
 use plenary_rpc::view::Answered;
 use prometheus_client::{
     encoding::EncodeLabelSet,
@@ -129,11 +125,13 @@ impl Counters {
         self.round.set(round.as_u32().into());
     }
 
-    /// A block is on the disk, with what it changes, after so long.
-    pub(crate) fn committed(&self, delta: &Delta, took: Duration) {
+    /// A block with records of these types is on the disk, after so long.
+    pub(crate) fn committed(&self, types: &[&str], took: Duration) {
         self.commits.observe(took.as_secs_f64());
-        for record_type in delta.entries.iter().filter_map(|entry| RecordType::parse(type_of(entry)?)) {
-            self.records.get_or_create(&Kind { r#type: record_type.as_str() }).inc();
+        for alike in types.chunk_by(|one, next| one == next) {
+            let Some(record_type) = alike.first().and_then(|first| RecordType::parse(first)) else { continue };
+            let count = u64::try_from(alike.len()).unwrap_or(u64::MAX);
+            self.records.get_or_create(&Kind { r#type: record_type.as_str() }).inc_by(count);
         }
     }
 
