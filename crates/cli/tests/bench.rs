@@ -42,11 +42,13 @@ fn the_benchmark_measures_and_cleans_up() {
         "/latency/0/p50_ms",
         "/latency/0/p50_verifications",
         "/latency/1/p99_ms",
+        "/latency/2/p50_ms",
     ] {
         assert!(number(pointer) > 0.0, "{pointer}: {figures}");
     }
     assert_eq!(number("/setting/validators").to_bits(), 4.0_f64.to_bits());
     assert_eq!(number("/latency/0/rate").to_bits(), 20.0_f64.to_bits());
+    assert_eq!([0, 1, 2].map(|row| figures["latency"][row]["batch"].as_u64()), [1, 1, 20].map(Some));
     assert!(number("/saturation/records") < number("/saturation/settled/records"), "it counts the warm-up too");
     let left: Vec<_> = fs::read_dir(folder.path()).unwrap().map(|entry| entry.unwrap().path()).collect();
     assert!(left.is_empty(), "{left:?}");

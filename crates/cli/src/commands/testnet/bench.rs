@@ -3,7 +3,7 @@
 //! The validators are processes, started as an operator starts them, with every
 //! check and every sync. Participants' records come to all of them through
 //! JSON-RPC: first few of them, then as many as the validators take, then seven
-//! tenths of that. Then the group and the ledger may grow. The figures are shown; nothing decides whether they are good.
+//! tenths of that, singly and in batches. Then the group and the ledger may grow. The figures are shown; nothing decides whether they are good.
 
 use std::{
     fs,
@@ -124,7 +124,7 @@ impl Bench<'_> {
 
         let seconds = args.seconds;
         screen.say(&format!("sending {} records per second for {seconds} s", args.rate));
-        let calm = load.steady(args.rate.into(), seconds).await?;
+        let calm = load.steady((args.rate.into(), 1), seconds).await?;
 
         let record = RecordSize::of(load.workload.make(1)?.first(), args.signers);
         screen.say(&format!("sending records as fast as they are taken, for {seconds} s"));
@@ -132,7 +132,9 @@ impl Bench<'_> {
 
         let rate = (saturation.records_per_second.saturating_mul(7) / 10).max(1);
         screen.say(&format!("sending {rate} records per second for {seconds} s"));
-        let brisk = load.steady(rate, seconds).await?;
+        let brisk = load.steady((rate, 1), seconds).await?;
+        screen.say(&format!("sending as many for {seconds} s, {} in a call", args.batch));
+        let batched = load.steady((rate, args.batch), seconds).await?;
 
         let (crowd, called) = self.crowd(&mut load, screen).await?;
         let mut growth: Vec<Saturation> = Vec::new();
@@ -157,7 +159,7 @@ impl Bench<'_> {
             memory_peak_mib,
             growth_ratio: figures::growth_ratio(&saturation, &growth),
             saturation,
-            latency: vec![calm, brisk],
+            latency: vec![calm, brisk, batched],
             growth,
         })
     }

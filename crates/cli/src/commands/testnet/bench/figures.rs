@@ -195,6 +195,8 @@ pub struct Saturation {
 pub struct Latency {
     /// Records that were sent in each second.
     pub rate: u64,
+    /// Records in one call; of several, one is followed until it is final, and the times are of those.
+    pub batch: u16,
     /// Records that became final in each second.
     pub final_per_second: u64,
     /// Half of the records took no longer, in milliseconds.
@@ -305,8 +307,18 @@ impl Figures {
         let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
         let rows = latency.iter().map(Latency::row);
         text.push_str("latency\n");
-        let heading =
-            ["SENT/s", "FINAL/s", "p50 ms", "p99 ms", "max ms", "CPU us", "UNFINISHED", "p50 VERIFIED", "p99 VERIFIED"];
+        let heading = [
+            "SENT/s",
+            "FINAL/s",
+            "p50 ms",
+            "p99 ms",
+            "max ms",
+            "CPU us",
+            "UNFINISHED",
+            "p50 VERIFIED",
+            "p99 VERIFIED",
+            "IN A CALL",
+        ];
         text.push_str(&text::table(&heading, rows));
         text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
     }
@@ -447,6 +459,7 @@ impl Latency {
             self.unfinished.to_string(),
             self.p50_verifications.to_string(),
             self.p99_verifications.to_string(),
+            self.batch.to_string(),
         ]
     }
 }

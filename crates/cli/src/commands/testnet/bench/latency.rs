@@ -2,7 +2,8 @@
 //!
 //! Each record has a moment at which it is due, however long the earlier ones take,
 //! and its latency counts from then. So a network that stalls for a while cannot
-//! hide the delay by holding up the senders.
+//! hide the delay by holding up the senders. A call of several leaves when its last
+//! record is due, so the time that the others wait for it counts too.
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
@@ -44,6 +45,8 @@ pub struct LatencyRun {
     pub records: Vec<String>,
     /// How many are due in each second.
     pub rate: u64,
+    /// How many are in one call.
+    pub batch: u16,
     /// The signatures that one core verifies in a second.
     pub verified: u64,
 }
@@ -56,7 +59,7 @@ struct Pool {
 }
 
 impl LatencyRun {
-    /// Sends the records when they are due, each to the next node.
+    /// Sends the records when they are due, each call to the next node.
     pub async fn run(self, nodes: &Nodes) -> Result<Latency, Problem> {
         let pool = |url: &String| {
             Arc::new(Pool { url: url.clone(), idle: Mutex::default(), room: Semaphore::new(CONNECTIONS) })
@@ -66,15 +69,22 @@ impl LatencyRun {
         let begun = Instant::now();
         let mut sendings = JoinSet::new();
         let mut taken = Vec::with_capacity(self.records.len());
-        for ((number, record), pool) in (0_u64..).zip(self.records).zip(pools.iter().cycle()) {
-            let ns = number.saturating_mul(1_000_000_000).checked_div(self.rate).unwrap_or_default();
-            let due = begun.checked_add(Duration::from_nanos(ns)).unwrap_or(begun);
+        let due = |number: usize| {
+            let ns = u64::try_from(number).unwrap_or(u64::MAX).saturating_mul(1_000_000_000).checked_div(self.rate);
+            begun.checked_add(Duration::from_nanos(ns.unwrap_or_default())).unwrap_or(begun)
+        };
+        let (batch, mut records) = (usize::from(self.batch.max(1)), self.records.into_iter());
+        for (call, pool) in (0_usize..records.len().div_ceil(batch)).zip(pools.iter().cycle()) {
+            let (first, records) = (call.saturating_mul(batch), Vec::from_iter(records.by_ref().take(batch)));
+            let leaves = due(first.saturating_add(records.len().saturating_sub(1)));
             if self.rate <= PUNCTUAL_RATE_MAX {
-                punctually(due).await?
+                punctually(leaves).await?
             } else {
-                sleep_until(due).await
+                sleep_until(leaves).await
             }
-            sendings.spawn(Arc::clone(pool).send(record, due));
+            // Each place in a call has its turn.
+            let followed = call.checked_rem(records.len()).unwrap_or_default();
+            sendings.spawn(Arc::clone(pool).send(records, followed, due(first.saturating_add(followed))));
             while let Some(ended) = sendings.try_join_next() {
                 taken.push(ended.map_err(|_| Problem::Defect("a sender was lost"))??);
             }
@@ -88,6 +98,7 @@ impl LatencyRun {
         let verifications = |percent| (at(&known, percent) * real(self.verified) / 1_000.0).round();
         Ok(Latency {
             rate: self.rate,
+            batch: self.batch,
             final_per_second: done.records_per_second,
             p50_ms: at(&known, 50),
             p99_ms: at(&known, 99),
@@ -101,19 +112,24 @@ impl LatencyRun {
 }
 
 impl Pool {
-    /// Sends a record, and tells how long after `due` it was known to be final; none if it is not yet.
-    async fn send(self: Arc<Self>, record: String, due: Instant) -> Result<Option<Duration>, Problem> {
+    /// Sends records, and tells how long after `due` the `followed` one was known to be final; none if it is not yet.
+    async fn send(
+        self: Arc<Self>,
+        records: Vec<String>,
+        followed: usize,
+        due: Instant,
+    ) -> Result<Option<Duration>, Problem> {
         let place = self.room.acquire().await.map_err(|_| Problem::Defect("a sender was closed"))?;
         let idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
         let mut client = match idle {
             Some(client) => client,
             None => Client::new(&self.url)?,
         };
-        let is_final = match follow(&client, &record).await {
+        let is_final = match follow(&client, &records, followed).await {
             // Nodes close connections that were idle for long. To send a record again does no harm, and counts as its time.
             Err(ClientError::Protocol { .. }) => {
                 client = Client::new(&self.url)?;
-                follow(&client, &record).await
+                follow(&client, &records, followed).await
             }
             answered => answered,
         }?;
@@ -134,9 +150,16 @@ async fn punctually(due: Instant) -> Result<(), Problem> {
     spawn_blocking(wait).await.map_err(|_| Problem::Defect("a sender was lost"))
 }
 
-/// Whether the record became final while it was waited for.
-async fn follow(client: &Client, record: &str) -> Result<bool, ClientError> {
-    let mut submission = client.submit(record, ASK).await?;
+/// Whether the `followed` record became final while it was waited for.
+async fn follow(client: &Client, records: &[String], followed: usize) -> Result<bool, ClientError> {
+    let submission = match records {
+        [record] => Some(client.submit(record, ASK).await?),
+        _ => {
+            let answers = client.submit_all(&Vec::from_iter(records.iter().map(String::as_str))).await?;
+            answers.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().nth(followed)
+        }
+    };
+    let Some(mut submission) = submission else { return Ok(false) };
     for _ in 1..ASKED_MAX {
         if submission.state == SubmissionState::Final {
             break;

@@ -37,10 +37,10 @@ impl Load<'_> {
         Nodes::of(self.network, self.network.names())
     }
 
-    /// Sends records at a steady rate.
-    pub async fn steady(&mut self, rate: u64, seconds: u16) -> Result<Latency, Problem> {
+    /// Sends records at a steady rate, `batch` of them in a call.
+    pub async fn steady(&mut self, (rate, batch): (u64, u16), seconds: u16) -> Result<Latency, Problem> {
         let records = self.workload.make(rate.saturating_mul(seconds.into()))?;
-        LatencyRun { records, rate, verified: self.verified }.run(&self.nodes()?).await
+        LatencyRun { records, rate, batch, verified: self.verified }.run(&self.nodes()?).await
     }
 
     /// Signs enough for so many to be `offered` in a second, or else for as many as are taken.

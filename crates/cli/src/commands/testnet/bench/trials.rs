@@ -53,7 +53,7 @@ async fn overload(load: &mut Load<'_>, due_per_second: u64) -> Result<Overload, 
     let (ended, sent) = (Instant::now(), u64::try_from(signed.saturating_sub(unsent.len())).unwrap_or(0));
     load.workload.keep(unsent);
     nodes.await_rest().await?;
-    let (drained_ms, after) = (ms(ended.elapsed()), load.steady(load.args.rate.into(), 1).await?);
+    let (drained_ms, after) = (ms(ended.elapsed()), load.steady((load.args.rate.into(), 1), 1).await?);
     Ok(Overload { due_per_second, sent_per_second: sent.checked_div(seconds).unwrap_or(0), taken, drained_ms, after })
 }
 
