@@ -15,9 +15,9 @@ use rocksdb::{
 
 use crate::{
     error::{Cause, Error, Fault},
-    packs::RecentPacks,
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
+    unpacked::RecentPacks,
     value::{self, RecentTiles},
 };
 

@@ -22,6 +22,7 @@ mod schema;
 mod settings;
 mod store;
 mod trees;
+mod unpacked;
 mod value;
 mod verify;
 mod view;

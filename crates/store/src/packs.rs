@@ -4,13 +4,9 @@
 //! twice, and the buffers last longer for the other columns.
 //!
 //! A pack begins at an index that sixteen divides and has the key of its last entry, so an entry stands under one of
-//! two keys. Its value is a zero byte, with which no entry begins, the entries' lengths, and LZ4's block of them all.
+//! two keys.
 
-use std::{
-    collections::VecDeque,
-    ops::Range,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::ops::Range;
 
 use lz4_flex::block as lz4;
 use plenary_core::entry::ENTRY_BYTES_MAX;
@@ -19,68 +15,11 @@ use crate::{
     database::{Change, Reader},
     error::{Error, Fault},
     schema::Key,
+    unpacked::{MARK, Unpacked, WIDTH},
 };
-
-/// The entries of a pack.
-const WIDTH: usize = 16;
 
 /// The bits of an index that tell its place in a pack.
 const PLACE: u64 = 0xf;
-
-/// The first byte of a pack.
-const MARK: u8 = 0;
-
-/// The entries of one value, the last of which has its key.
-struct Unpacked {
-    bytes: Vec<u8>,
-    entries: Vec<Range<usize>>,
-}
-
-impl Unpacked {
-    fn read(value: &[u8]) -> Option<Self> {
-        let Some(packed) = value.strip_prefix(&[MARK]) else {
-            return Some(Self { bytes: value.to_vec(), entries: std::iter::once(0..value.len()).collect() });
-        };
-        let (lengths, block) = packed.split_first_chunk::<{ WIDTH * size_of::<u32>() }>()?;
-        let (mut entries, mut end) = (Vec::with_capacity(WIDTH), 0_usize);
-        for length in lengths.as_chunks().0 {
-            let length = usize::try_from(u32::from_be_bytes(*length)).ok().filter(|it| *it <= ENTRY_BYTES_MAX)?;
-            let begin = end;
-            end = begin.checked_add(length)?;
-            entries.push(begin..end);
-        }
-        let bytes = lz4::decompress(block, end).ok()?;
-        (bytes.len() == end).then_some(Self { bytes, entries })
-    }
-
-    /// The entry at `index`, if this value stands under `last` and holds it.
-    fn get(&self, last: u64, index: u64) -> Option<&[u8]> {
-        let after = usize::try_from(last.checked_sub(index)?).ok()?;
-        self.bytes.get(self.entries.iter().nth_back(after)?.clone())
-    }
-}
-
-/// The packs that were read last, by their keys: who wants one entry mostly wants its neighbours. They never change.
-#[derive(Default)]
-pub(crate) struct RecentPacks(Mutex<VecDeque<(u64, Arc<Unpacked>)>>);
-
-impl RecentPacks {
-    const MAX: usize = 16;
-
-    fn get(&self, last: u64) -> Option<Arc<Unpacked>> {
-        self.lock().iter().find(|(other, _)| *other == last).map(|(_, pack)| Arc::clone(pack))
-    }
-
-    fn keep(&self, last: u64, pack: Unpacked) {
-        let mut packs = self.lock();
-        packs.truncate(Self::MAX - 1);
-        packs.push_front((last, Arc::new(pack)));
-    }
-
-    fn lock(&self) -> MutexGuard<'_, VecDeque<(u64, Arc<Unpacked>)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
 
 /// What puts `entries` at the indexes from `first` on.
 pub(crate) fn append(first: u64, entries: &[Vec<u8>]) -> Vec<Change<'_>> {
@@ -138,9 +77,7 @@ pub(crate) fn find(reader: &Reader<'_>, index: u64) -> Result<Option<Vec<u8>>, E
     }
     let Some(value) = reader.get(&Key::entry(last), Unpacked::read)? else { return Ok(None) };
     let entry = value.get(last, index).map(<[u8]>::to_vec);
-    if value.entries.len() == WIDTH {
-        reader.packs().keep(last, value);
-    }
+    reader.packs().keep(last, value);
     Ok(entry)
 }
 

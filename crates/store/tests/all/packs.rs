@@ -56,14 +56,14 @@ fn a_damaged_or_lost_value_is_named_and_its_neighbours_are_served() {
     value[100] ^= 1;
     put(&path, Column::Entries, &key, &value);
     let db = raw(&path);
-    for lost in [15_u64, 63] {
+    for lost in [14_u64, 63] {
         db.delete_cf(db.cf_handle(Column::Entries.name()).unwrap(), lost.to_be_bytes()).unwrap();
     }
     drop(db);
     let store = Store::open(&path).unwrap();
     let view = store.view().unwrap();
     //    the entry that is asked for, the key that is named, what is wrong
-    for (index, key, fault) in [(20, 31, Fault::Checksum), (15, 15, Fault::Missing), (50, 50, Fault::Missing)] {
+    for (index, key, fault) in [(20, 31, Fault::Checksum), (14, 14, Fault::Missing), (50, 50, Fault::Missing)] {
         let corrupt = Error::Corrupt { column: Column::Entries, key: format!("{key:016x}"), fault };
         assert_eq!(view.entry(index), Err(corrupt.clone()));
         assert_eq!(view.entries(index..index + 1), Err(corrupt));
