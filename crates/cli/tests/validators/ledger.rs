@@ -6,17 +6,19 @@ use std::{
     fs,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
+    time::Duration,
 };
 
 use plenary_node::config::Config;
 use plenary_tests::ports;
 use serde_json::Value;
 use tempfile::TempDir;
+use tokio::time::Instant;
 
 use crate::typed::Done;
 
-/// How often a node is asked for what must come.
-const PATIENCE: u32 = 2_000;
+/// How long it is asked for what must come; a number of tries would be over at once where a folder is all that is read.
+const PATIENCE: Duration = Duration::from_secs(90);
 
 pub(crate) const FOUNDERS: [&str; 4] = ["secretariat", "operator-a", "regulator-b", "university-c"];
 
@@ -231,7 +233,8 @@ impl Ledger {
     }
 
     pub(crate) fn until(&self, what: &str, holds: impl Fn(&Self) -> bool) {
-        for _ in 0..PATIENCE {
+        let begun = Instant::now();
+        while begun.elapsed() < PATIENCE {
             if holds(self) {
                 return;
             }
