@@ -10,7 +10,7 @@ use crate::{hash::Digest, json::INTEGER_END, note};
 ///
 /// One to six parts of letters, digits, `.` and `-`, separated by `/`, in 128
 /// bytes at most.
-#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Subject(Arc<str>);
 
 impl Subject {

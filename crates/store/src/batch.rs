@@ -18,7 +18,7 @@ use crate::{
     runs::List,
     schema::{self, Key, LAYOUT},
     trees::StoredTree,
-    value::{self, StoredHeader},
+    value::{self, StoredHeader, StoredSubject},
 };
 
 /// What does not fit, or the changes to make.
@@ -119,25 +119,24 @@ fn contents(delta: &Delta) -> Checked<Vec<Change<'_>>> {
         }
     }
     let mut changes = packs::append(delta.first, &delta.entries);
-    let records: BTreeMap<Digest, u64> = record_entries(delta).map(|(index, entry)| (id_of(entry), index)).collect();
-    if records != delta.records {
+    let is_listed = |(index, entry): (u64, &Vec<u8>)| delta.records.get(&id_of(entry)) == Some(&index);
+    if record_entries(delta).count() != delta.records.len() || !record_entries(delta).all(is_listed) {
         return Err("its records are not those of the new entries");
     }
-    for (id, index) in &records {
+    for (id, index) in &delta.records {
         changes.push(Change::new(Key::record(id), index.to_be_bytes().to_vec()));
     }
-    slots(delta, &mut changes)?;
-    for (subject, state) in &delta.states {
-        changes.push(Change::new(Key::state(subject), value::write_state(state).ok_or("a state cannot be encoded")?));
-    }
+    subjects(delta, &mut changes)?;
     changes.push(Change::new(Key::head(), value::write_head(&delta.head).ok_or("its head cannot be encoded")?));
     Ok(changes)
 }
 
-/// The slots and chains of the subjects that the new entries are about.
-fn slots(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
+/// The slots, chains and states of the subjects that the new entries are about.
+fn subjects(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
     const LENGTH: &str = "a chain is not as long as its entries are many";
+    const STATES: &str = "its states are not those of its slots' subjects";
     let (mut touched, mut begun) = (touched(delta)?, BTreeMap::new());
+    let mut states = delta.states.iter();
     for (subject, slot) in &delta.slots {
         let leaf = delta.slot_nodes.get(&NodeId { level: 0, index: slot.index });
         if leaf != Some(&merkle::leaf_hash(&slot.chain.slot_leaf(subject))) {
@@ -153,14 +152,19 @@ fn slots(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
             all => all,
         };
         changes.extend(List::Chain(slot.index).append(position, further));
-        changes.push(Change::new(Key::slot(subject), value::write_slot(slot)));
+        let (_, state) = states.next().filter(|(of, _)| *of == subject).ok_or(STATES)?;
+        let stored = StoredSubject::write(slot, state).ok_or("a state cannot be encoded")?;
+        changes.push(Change::new(Key::subject(subject), stored));
     }
     let first = begun.keys().next().copied().unwrap_or(delta.head.slots.size);
     if !begun.keys().copied().eq(first..delta.head.slots.size) {
         return Err("its new slots are not the last ones");
     }
     changes.extend(List::Beginnings.append(first, &begun.into_values().collect::<Vec<_>>()));
-    if touched.is_empty() { Ok(()) } else { Err("an entry is about a subject without a slot") }
+    if !touched.is_empty() {
+        return Err("an entry is about a subject without a slot");
+    }
+    if states.next().is_none() { Ok(()) } else { Err(STATES) }
 }
 
 /// The indexes of the new entries, by subject.

@@ -1,63 +1,101 @@
-//! Decoded states and entries, kept from block to block: most records read the same group, rule set, meeting and people.
+//! What executing a block asks for again and again: most records read the same group, rule set, meeting and people, and
+//! each is looked for in the ledger when it arrives, and whenever it is judged.
 //!
 //! Nothing comes in but what was read from the disk, and a block that is committed takes out what it changes. So no
 //! proposal leaves a trace here, and a node that has run for long reads what one reads that has just started.
+#![expect(clippy::disallowed_types, reason = "these tables are looked into, and never walked")]
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, HashMap, HashSet},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use plenary_core::{BlockId, Subject, SubjectKey};
+use plenary_core::{BlockId, Digest, Subject};
 use plenary_procedure::{
-    execute::{Delta, ReadEntry},
+    execute::{Delta, ReadEntry, Slot},
     state::SubjectState,
 };
 
-/// What the states that have come in may weigh before all are forgotten: enough for 10,000 participants.
+use crate::value::StoredSubject;
+
+/// What the subjects that have come in may weigh before all are forgotten: enough for 10,000 participants.
 const BYTES_MAX: usize = 12 << 20;
 
 /// The same for entries: those of the rule sets, which every record cites, and what a few others refer to.
 const ENTRIES_MAX: usize = 32;
 
-pub(crate) struct Cache(Mutex<States>);
+/// The same for ids that the ledger has no record of: more than wait for a block.
+const UNTAKEN_MAX: usize = 24_000;
 
-struct States {
-    /// The block after which they are so.
+pub(crate) struct Cache(Mutex<Memory>);
+
+struct Memory {
+    /// The block after which all this is so.
     after: BlockId,
-    known: BTreeMap<SubjectKey, Option<Arc<SubjectState>>>,
+    subjects: HashMap<Subject, Option<StoredSubject>>,
     bytes: usize,
+    untaken: HashSet<Digest>,
     /// By their indexes; they never change.
     entries: BTreeMap<u64, Arc<ReadEntry>>,
 }
 
 impl Cache {
-    pub(crate) const fn new(after: BlockId) -> Self {
-        Self(Mutex::new(States { after, known: BTreeMap::new(), bytes: 0, entries: BTreeMap::new() }))
+    pub(crate) fn new(after: BlockId) -> Self {
+        let (subjects, untaken, entries) = Default::default();
+        Self(Mutex::new(Memory { after, subjects, bytes: 0, untaken, entries }))
     }
 
     /// The state of `subject` after `block`; `read` gets it from the disk, with its encoded length.
-    pub(crate) fn get<E>(
+    pub(crate) fn state<E>(
         &self,
         (block, subject): (BlockId, &Subject),
-        read: impl FnOnce() -> Result<Option<(Arc<SubjectState>, usize)>, E>,
+        read: impl FnOnce() -> Result<Option<(StoredSubject, usize)>, E>,
     ) -> Result<Option<Arc<SubjectState>>, E> {
-        let key = SubjectKey::of(subject);
-        let current = || Some(self.lock()).filter(|states| states.after == block);
-        if let Some(known) = current().and_then(|states| states.known.get(&key).cloned()) {
-            return Ok(known);
+        if let Some(known) = self.after(block).and_then(|memory| memory.subjects.get(subject).cloned()) {
+            return Ok(known.map(|known| known.state));
         }
-        let (state, bytes) = read()?.unzip();
+        let (stored, bytes) = read()?.unzip();
         // The next block may have been committed meanwhile.
-        if let Some(mut states) = current() {
-            if BYTES_MAX < states.bytes {
-                (states.known, states.bytes) = (BTreeMap::new(), 0);
+        if let Some(mut memory) = self.after(block) {
+            if BYTES_MAX < memory.bytes {
+                memory.subjects.clear();
+                memory.bytes = 0;
             }
             let weight = bytes.map_or(0, |bytes| bytes.saturating_add(size_of::<SubjectState>()));
-            states.bytes = states.bytes.saturating_add(weight).saturating_add(Subject::BYTES_MAX);
-            states.known.insert(key, state.clone());
+            memory.bytes = memory.bytes.saturating_add(weight).saturating_add(Subject::BYTES_MAX);
+            memory.subjects.insert(subject.clone(), stored.clone());
         }
-        Ok(state)
+        Ok(stored.map(|stored| stored.state))
+    }
+
+    /// The slot of `subject` after `block`; `read` gets it from the disk, unless it has come with the state.
+    pub(crate) fn slot<E>(
+        &self,
+        (block, subject): (BlockId, &Subject),
+        read: impl FnOnce() -> Result<Option<Slot>, E>,
+    ) -> Result<Option<Slot>, E> {
+        let known = self.after(block).and_then(|memory| Some(memory.subjects.get(subject)?.as_ref().map(|it| it.slot)));
+        known.map_or_else(read, Ok)
+    }
+
+    /// Where the record `id` stands after `block`; `read` gets that from the disk.
+    pub(crate) fn record_index<E>(
+        &self,
+        (block, id): (BlockId, &Digest),
+        read: impl FnOnce() -> Result<Option<u64>, E>,
+    ) -> Result<Option<u64>, E> {
+        if self.after(block).is_some_and(|memory| memory.untaken.contains(id)) {
+            return Ok(None);
+        }
+        let index = read()?;
+        // The next block may have been committed meanwhile, with this record.
+        if let Some(mut memory) = self.after(block).filter(|_| index.is_none()) {
+            if UNTAKEN_MAX <= memory.untaken.len() {
+                memory.untaken.clear();
+            }
+            memory.untaken.insert(*id);
+        }
+        Ok(index)
     }
 
     /// The entry at `index`, which is within the log; `read` gets it from the disk.
@@ -69,24 +107,32 @@ impl Cache {
         if let Some(known) = self.lock().entries.get(&index) {
             return Ok(Some(Arc::clone(known)));
         }
-        let (entry, mut states) = (read()?, self.lock());
-        if ENTRIES_MAX <= states.entries.len() {
-            states.entries.clear();
+        let (entry, mut memory) = (read()?, self.lock());
+        if ENTRIES_MAX <= memory.entries.len() {
+            memory.entries.clear();
         }
-        states.entries.extend(entry.clone().map(|entry| (index, entry)));
+        memory.entries.extend(entry.clone().map(|entry| (index, entry)));
         Ok(entry)
     }
 
     /// The next block is written.
     pub(crate) fn advance(&self, delta: &Delta) {
-        let mut states = self.lock();
-        for subject in delta.states.keys() {
-            states.known.remove(&SubjectKey::of(subject));
+        let mut memory = self.lock();
+        for subject in delta.slots.keys() {
+            memory.subjects.remove(subject);
         }
-        states.after = delta.head.block;
+        for id in delta.records.keys() {
+            memory.untaken.remove(id);
+        }
+        memory.after = delta.head.block;
     }
 
-    fn lock(&self) -> MutexGuard<'_, States> {
+    /// What is known, if that is of the ledger after `block`.
+    fn after(&self, block: BlockId) -> Option<MutexGuard<'_, Memory>> {
+        Some(self.lock()).filter(|memory| memory.after == block)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Memory> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -9,7 +9,7 @@ use plenary_core::{Digest, Height, Subject};
 
 /// The layout that this version reads and writes. Whoever changes what is kept where gives it the next number:
 /// then a ledger of an earlier layout is made anew from its log (`earlier`).
-pub(crate) const LAYOUT: u64 = 5;
+pub(crate) const LAYOUT: u64 = 6;
 
 /// The first layout whose log this version reads.
 pub(crate) const FIRST_LAYOUT: u64 = 2;
@@ -39,10 +39,8 @@ pub enum Column {
     LogNodes,
     /// The tree of slots.
     SlotNodes,
-    /// Slots by subject.
-    Slots,
-    /// What the rules know of a subject.
-    States,
+    /// Where a subject stands, and what the rules know of it.
+    Subjects,
     /// Entries by record.
     Records,
     /// Entries by subject.
@@ -81,15 +79,14 @@ pub enum Content {
 
 impl Column {
     /// All columns.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 12] = [
         Self::Meta,
         Self::Blocks,
         Self::Certificates,
         Self::Entries,
         Self::LogNodes,
         Self::SlotNodes,
-        Self::Slots,
-        Self::States,
+        Self::Subjects,
         Self::Records,
         Self::Chains,
         Self::Documents,
@@ -108,8 +105,7 @@ impl Column {
             Self::Entries      => text(   "entries",       "log index",             "entry, or 16 up to it",    "the log: genesis line, records with outcomes, seals"),
             Self::LogNodes     => digests("log_nodes",     "level (1), tile",       "up to 16 digests",         "complete subtrees of the log's tree"),
             Self::SlotNodes    => digests("slot_nodes",    "level (1), tile",       "up to 16 digests",         "complete subtrees of the tree of slots, as of the head"),
-            Self::Slots        => digests("slots",         "subject",               "slot, count, chain head",  "where a subject stands; in order, the list of subjects"),
-            Self::States       => text(   "states",        "subject",               "encoded state",            "what the rules know of a subject, as of the head"),
+            Self::Subjects     => text(   "subjects",      "subject",               "slot, chain, state",       "where each stands and what the rules know of it, as of the head"),
             Self::Records      => digests("records",       "record id (32)",        "log index",                "a record is taken once, and found by its id"),
             Self::Chains       => digests("chains",        "slot, last position",   "up to 128 log indexes",    "the entries about a subject, in runs"),
             Self::Documents    => digests("documents",     "digest (32), index",    "flag, size; none: erased", "the entries that name a document, or by which it was erased"),
@@ -186,17 +182,13 @@ impl Key {
         Self::joined(tree, &[&[level], &tile.to_be_bytes()])
     }
 
-    pub(crate) fn slot(subject: &Subject) -> Self {
-        Self::new(Column::Slots, subject.as_str().as_bytes())
+    pub(crate) fn subject(subject: &Subject) -> Self {
+        Self::subjects_from(subject.as_str())
     }
 
     /// Where subjects that begin with `prefix` begin.
-    pub(crate) fn slots_from(prefix: &str) -> Self {
-        Self::new(Column::Slots, prefix.as_bytes())
-    }
-
-    pub(crate) fn state(subject: &Subject) -> Self {
-        Self::new(Column::States, subject.as_str().as_bytes())
+    pub(crate) fn subjects_from(prefix: &str) -> Self {
+        Self::new(Column::Subjects, prefix.as_bytes())
     }
 
     pub(crate) fn record(id: &Digest) -> Self {

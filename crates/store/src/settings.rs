@@ -42,15 +42,8 @@ const BACKGROUND_JOBS: i32 = 2;
 
 /// The columns whose new keys lie all over the old ones. Merged level by level, each would be written anew whole for
 /// every few files that are added; so files are merged with those of their own size, once there are so many.
-const SCATTERED: [Column; 7] = [
-    Column::LogNodes,
-    Column::SlotNodes,
-    Column::Slots,
-    Column::States,
-    Column::Records,
-    Column::Chains,
-    Column::Documents,
-];
+const SCATTERED: [Column; 6] =
+    [Column::LogNodes, Column::SlotNodes, Column::Subjects, Column::Records, Column::Chains, Column::Documents];
 const SCATTERED_FILES: i32 = 8;
 
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
@@ -137,7 +130,7 @@ fn settings(column: Column, cache: &Cache) -> Options {
         options.set_level_zero_file_num_compaction_trigger(SCATTERED_FILES);
     }
     // Each new record, and each new subject, is looked for before it is there.
-    if [Column::Records, Column::Slots, Column::States].contains(&column) {
+    if [Column::Records, Column::Subjects].contains(&column) {
         options.set_memtable_whole_key_filtering(true);
         options.set_memtable_prefix_bloom_ratio(BUFFER_FILTER_SHARE);
     }

@@ -31,7 +31,7 @@ pub struct Store {
     ledger: Ledger,
     /// What the last commit led to; it moves once the block is on the disk.
     head: RwLock<Tip>,
-    states: Cache,
+    cache: Cache,
     /// Held while something is written: a block must extend the head that it was checked against.
     writer: Mutex<()>,
 }
@@ -55,7 +55,7 @@ impl Store {
             database: Arc::new(database),
             ledger: ledger.clone(),
             head: RwLock::new(Tip { head: genesis.head, is_moving: false }),
-            states: Cache::new(genesis.head.block),
+            cache: Cache::new(genesis.head.block),
             writer: Mutex::new(()),
         })
     }
@@ -72,7 +72,7 @@ impl Store {
             database: Arc::new(database),
             ledger,
             head: RwLock::new(Tip { head, is_moving: false }),
-            states: Cache::new(head.block),
+            cache: Cache::new(head.block),
             writer: Mutex::new(()),
         })
     }
@@ -127,7 +127,7 @@ impl Store {
         let tip = self.head.read().unwrap_or_else(PoisonError::into_inner);
         let (reader, Tip { head, is_moving }) = (self.database.reader()?, *tip);
         drop(tip);
-        Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.states))
+        Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.cache))
     }
 
     /// The ledger as it is now, to be kept while its head is cosigned.
@@ -160,7 +160,7 @@ impl Store {
         drop(view);
         self.head.write().unwrap_or_else(PoisonError::into_inner).is_moving = true;
         self.database.write(&changes, durability)?;
-        self.states.advance(delta);
+        self.cache.advance(delta);
         *self.head.write().unwrap_or_else(PoisonError::into_inner) = Tip { head: delta.head, is_moving: false };
         drop(writer);
         Ok(())

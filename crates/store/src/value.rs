@@ -8,7 +8,7 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Mutex, PoisonError},
+    sync::{Arc, Mutex, PoisonError},
 };
 
 use plenary_core::{BlockId, Chain, Digest, Header, Height, Moment, Subject, TreeHead, codec};
@@ -56,10 +56,6 @@ pub(crate) fn read_number(value: &[u8]) -> Option<u64> {
     value.try_into().ok().map(u64::from_be_bytes)
 }
 
-pub(crate) fn read_digest(value: &[u8]) -> Option<Digest> {
-    value.try_into().ok().map(Digest::from_bytes)
-}
-
 pub(crate) fn read_subject(value: &[u8]) -> Option<Subject> {
     str::from_utf8(value).ok().and_then(Subject::parse)
 }
@@ -78,23 +74,32 @@ pub(crate) fn read_mention((digest, index): (Digest, u64), value: &[u8]) -> Opti
     Some(Mention { digest, may_name_people: *flag != 0, index, fate })
 }
 
-pub(crate) fn write_slot(slot: &Slot) -> Vec<u8> {
-    [&slot.index.to_be_bytes()[..], &slot.chain.count.to_be_bytes(), slot.chain.head.as_bytes()].concat()
+/// What is kept of a subject. Every record that changes the one part changes the other, so they share a key.
+#[derive(Clone)]
+pub(crate) struct StoredSubject {
+    pub(crate) slot: Slot,
+    pub(crate) state: Arc<SubjectState>,
 }
 
-pub(crate) fn read_slot(value: &[u8]) -> Option<Slot> {
-    let (index, rest) = value.split_first_chunk::<8>()?;
-    let (count, head) = rest.split_first_chunk::<8>()?;
-    let chain = Chain { count: u64::from_be_bytes(*count), head: read_digest(head)? };
-    Some(Slot { index: u64::from_be_bytes(*index), chain })
-}
+impl StoredSubject {
+    pub(crate) fn write(slot: &Slot, state: &SubjectState) -> Option<Vec<u8>> {
+        let (index, count) = (slot.index.to_be_bytes(), slot.chain.count.to_be_bytes());
+        Some([index.as_slice(), &count, slot.chain.head.as_bytes(), &state.encode().ok()?].concat())
+    }
 
-pub(crate) fn write_state(state: &SubjectState) -> Option<Vec<u8>> {
-    state.encode().ok()
-}
+    pub(crate) fn read(value: &[u8]) -> Option<Self> {
+        let (slot, state) = Self::split(value)?;
+        Some(Self { slot, state: Arc::new(SubjectState::decode(state).ok()?) })
+    }
 
-pub(crate) fn read_state(value: &[u8]) -> Option<SubjectState> {
-    SubjectState::decode(value).ok()
+    /// The slot, and the state as it is encoded.
+    pub(crate) fn split(value: &[u8]) -> Option<(Slot, &[u8])> {
+        let (index, rest) = value.split_first_chunk()?;
+        let (count, rest) = rest.split_first_chunk()?;
+        let (head, state) = rest.split_first_chunk()?;
+        let chain = Chain { count: u64::from_be_bytes(*count), head: Digest::from_bytes(*head) };
+        Some((Slot { index: u64::from_be_bytes(*index), chain }, state))
+    }
 }
 
 /// The tiles that a reader has read last: a path takes up to four nodes from each, and paths meet near the root.
@@ -159,6 +164,8 @@ pub(crate) fn read_head(value: &[u8]) -> Option<Head> {
 
 #[cfg(test)]
 mod tests {
+    use plenary_procedure::state::ContributionRegister;
+
     use super::*;
     use crate::schema::Column;
 
@@ -205,6 +212,10 @@ mod tests {
         };
         assert_eq!(write_head(&head).as_deref().and_then(read_head), Some(head));
         let slot = Slot { index: 1, chain: Chain { count: 2, head: Digest::of(b"3") } };
-        assert_eq!(read_slot(&write_slot(&slot)), Some(slot));
+        let state = SubjectState::Contributions(ContributionRegister::default());
+        let value = StoredSubject::write(&slot, &state).unwrap();
+        let read = StoredSubject::read(&value).unwrap();
+        assert_eq!((read.slot, &*read.state), (slot, &state));
+        assert!(StoredSubject::read(&value[..value.len() - 1]).is_none());
     }
 }

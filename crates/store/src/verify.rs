@@ -20,7 +20,7 @@ use crate::{
     schema::{Column, Key},
     store::Store,
     trees::{self, StoredTree},
-    value,
+    value::StoredSubject,
     view::View,
 };
 
@@ -209,7 +209,7 @@ impl<'v, 'a> Walk<'v, 'a> {
         }
         for (subject, slot) in &self.slots {
             if self.view.slot(subject)? != Some(*slot) {
-                return Err(Error::corrupt(&Key::slot(subject), Fault::Contradicts));
+                return Err(Error::corrupt(&Key::subject(subject), Fault::Contradicts));
             }
         }
         let slot_nodes = std::mem::replace(&mut self.slot_tree, Tree::open(Nodes::new(), 0)).into_changes();
@@ -233,8 +233,7 @@ impl<'v, 'a> Walk<'v, 'a> {
             let mut last = None;
             for step in self.view.reader().walk_all(column)? {
                 let (key, bytes) = step?;
-                let is_state = column == Column::States;
-                if is_state && value::read_state(&bytes).is_none() {
+                if column == Column::Subjects && StoredSubject::read(&bytes).is_none() {
                     return Err(Error::corrupt(&key, Fault::Malformed));
                 }
                 let items = if column == Column::Entries { packs::length(&bytes) } else { 1 };
@@ -247,10 +246,10 @@ impl<'v, 'a> Walk<'v, 'a> {
                 Column::Entries => entries,
                 Column::LogNodes => trees::tiles(entries),
                 Column::SlotNodes => trees::tiles(subjects),
-                Column::Slots => subjects,
+                Column::Subjects => subjects,
                 Column::Records => records,
                 Column::Chains => self.links,
-                Column::States | Column::Documents | Column::Evidence => count,
+                Column::Documents | Column::Evidence => count,
                 Column::Checkpoints => {
                     self.found.checkpoints = count;
                     count

@@ -17,7 +17,7 @@ use crate::{
     runs::List,
     schema::{Column, Key},
     trees::StoredTree,
-    value::{self, StoredHeader},
+    value::{self, StoredHeader, StoredSubject},
 };
 
 /// The ledger as it was when the view was taken.
@@ -28,7 +28,7 @@ use crate::{
 pub struct View<'a> {
     reader: Reader<'a>,
     head: Head,
-    states: Option<&'a Cache>,
+    cache: Option<&'a Cache>,
 }
 
 impl<'a> View<'a> {
@@ -39,11 +39,11 @@ impl<'a> View<'a> {
 
     /// The view of a reader whose head is known.
     pub(crate) const fn at(reader: Reader<'a>, head: Head) -> Self {
-        Self { reader, head, states: None }
+        Self { reader, head, cache: None }
     }
 
-    pub(crate) fn with(self, states: &'a Cache) -> Self {
-        Self { states: Some(states), ..self }
+    pub(crate) fn with(self, cache: &'a Cache) -> Self {
+        Self { cache: Some(cache), ..self }
     }
 
     pub(crate) const fn reader(&self) -> &Reader<'a> {
@@ -193,8 +193,8 @@ impl<'a> View<'a> {
     /// names, from `from` on.
     pub fn subjects(&self, prefix: &str, from: Option<&Subject>, limit: usize) -> Result<Page<Subject>, Error> {
         let start = match from {
-            Some(from) if prefix < from.as_str() => Key::slot(from),
-            Some(_) | None => Key::slots_from(prefix),
+            Some(from) if prefix < from.as_str() => Key::subject(from),
+            Some(_) | None => Key::subjects_from(prefix),
         };
         let mut page = Page::empty();
         for step in self.reader.walk(&start)? {
@@ -329,20 +329,29 @@ impl Base for View<'_> {
 
     fn shared_state(&self, subject: &Subject) -> Result<Option<Arc<SubjectState>>, Error> {
         self.reader.check_usable()?;
-        let read =
-            || self.reader.get(&Key::state(subject), |bytes| Some((Arc::new(value::read_state(bytes)?), bytes.len())));
-        match self.states {
-            Some(states) => states.get((self.head.block, subject), read),
-            None => Ok(read()?.map(|(state, _)| state)),
+        let read = || self.reader.get(&Key::subject(subject), |bytes| Some((StoredSubject::read(bytes)?, bytes.len())));
+        match self.cache {
+            Some(cache) => cache.state((self.head.block, subject), read),
+            None => Ok(read()?.map(|(stored, _)| stored.state)),
         }
     }
 
     fn slot(&self, subject: &Subject) -> Result<Option<Slot>, Error> {
-        self.reader.get(&Key::slot(subject), value::read_slot)
+        self.reader.check_usable()?;
+        let read = || self.reader.get(&Key::subject(subject), |bytes| Some(StoredSubject::split(bytes)?.0));
+        match self.cache {
+            Some(cache) => cache.slot((self.head.block, subject), read),
+            None => read(),
+        }
     }
 
     fn record_index(&self, id: &Digest) -> Result<Option<u64>, Error> {
-        self.reader.get(&Key::record(id), value::read_number)
+        self.reader.check_usable()?;
+        let read = || self.reader.get(&Key::record(id), value::read_number);
+        match self.cache {
+            Some(cache) => cache.record_index((self.head.block, id), read),
+            None => read(),
+        }
     }
 
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Error> {
@@ -352,8 +361,8 @@ impl Base for View<'_> {
 
     fn shared_entry(&self, index: u64) -> Result<Option<Arc<ReadEntry>>, Error> {
         let read = || Ok(self.entry(index)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new));
-        match self.states.filter(|_| index < self.head.log.size) {
-            Some(states) => states.entry(index, read),
+        match self.cache.filter(|_| index < self.head.log.size) {
+            Some(cache) => cache.entry(index, read),
             None => read(),
         }
     }

@@ -115,6 +115,11 @@ fn a_delta_that_does_not_extend_the_head_is_refused() {
     });
     check("an entry is about a subject without a slot", &|_, delta| {
         delta.slots.remove(&subject(GROUP)).unwrap();
+        delta.states.remove(&subject(GROUP)).unwrap();
+    });
+    check("its states are not those of its slots' subjects", &|_, delta| drop(delta.states.pop_first()));
+    check("its states are not those of its slots' subjects", &|_, delta| {
+        delta.states.insert(subject("fg-dlt/meeting/9"), delta.states[&subject(GROUP)].clone());
     });
     check("a chain is not as long as its entries are many", &|_, delta| {
         let mut slot = delta.slots[&subject(MEETING)];
@@ -202,6 +207,30 @@ fn of_two_proposals_the_decided_one_alone_changes_what_is_read() {
         // Neither of an older and a newer view gets what the other has read.
         for _ in 0..2 {
             assert_eq!((has(&before), has(&store.view().unwrap())), ([false, false], [true, false]));
+        }
+    }
+}
+
+/// A node that took a record's absence for granted would vote for it a second time.
+#[test]
+fn what_was_looked_for_before_its_block_is_found_after_it() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    for _ in 0..3 {
+        let before = store.view().unwrap();
+        let (block, delta) = next(&before, store.ledger(), &[&[MEETING]]);
+        let (id, index) = delta.records.first_key_value().unwrap();
+        let look = |view: &plenary_store::View<'_>| {
+            // With its state, a subject's slot is kept.
+            view.state(&subject(MEETING)).unwrap();
+            (view.record_index(id).unwrap(), view.slot(&subject(MEETING)).unwrap())
+        };
+        let (absent, slot) = look(&before);
+        assert_eq!(absent, None);
+        store.commit(&block, &certificate(&block), &delta).unwrap();
+        let after = (Some(*index), Some(delta.slots[&subject(MEETING)]));
+        for _ in 0..2 {
+            assert_eq!((look(&before), look(&store.view().unwrap())), ((None, slot), after));
         }
     }
 }

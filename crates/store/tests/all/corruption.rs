@@ -117,8 +117,8 @@ fn a_lost_value_is_noticed() {
     let path = directory.path().join("ledger");
     ledger_with_everything(&path);
     for column in Column::ALL {
-        // States are checked by replay; a checkpoint or an evidence may be anywhere else too, and documents are read anew.
-        if matches!(column, Column::States | Column::Documents | Column::Checkpoints | Column::Evidence) {
+        // A checkpoint or an evidence may be anywhere else too, and documents are read anew.
+        if matches!(column, Column::Documents | Column::Checkpoints | Column::Evidence) {
             continue;
         }
         let db = raw(&path);

@@ -109,10 +109,10 @@ fn a_missing_or_strange_column_is_named() {
     commit(store.as_ref().unwrap(), &[&[MEETING]]);
     drop(store.take());
     let mut db = raw(&path);
-    db.drop_cf("slots").unwrap();
+    db.drop_cf("subjects").unwrap();
     db.create_cf("novelties", &Options::default()).unwrap();
     drop(db);
-    let (missing, unknown) = (vec!["slots".to_owned()], vec!["novelties".to_owned()]);
+    let (missing, unknown) = (vec!["subjects".to_owned()], vec!["novelties".to_owned()]);
     assert_eq!(open(&path), Error::Columns { path, missing, unknown });
 }
 
