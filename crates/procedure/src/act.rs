@@ -248,7 +248,7 @@ impl<'a> Act<'a> {
     }
 
     pub(crate) fn parameters(&mut self) -> Result<Parameters, Stop> {
-        Ok(self.require::<Ruleset>(&self.subject("ruleset")?)?.parameters)
+        Ok(self.insist::<Ruleset>(&self.subject("ruleset")?)?.parameters.clone())
     }
 
     /// The annex of the group's rule set; an empty one where there is none.
@@ -322,10 +322,15 @@ impl<'a> Act<'a> {
     ///
     /// What was voided is refused, or is as if it had never been where it may be recorded again.
     pub(crate) fn load<T: Noun>(&mut self, subject: &Subject) -> Result<Option<T>, Stop> {
-        match self.state(subject)? {
+        Ok(self.look_at(subject)?.cloned())
+    }
+
+    /// The same without a copy.
+    pub(crate) fn look_at<T: Noun>(&mut self, subject: &Subject) -> Result<Option<&T>, Stop> {
+        match self.know(subject)? {
             Some(SubjectState::Voided(voided)) if voided.may_recur() => Ok(None),
             Some(SubjectState::Voided(_)) => Err(RecordRefusal::Voided(subject.clone()).into()),
-            state => Ok(state.and_then(T::take)),
+            state => Ok(state.and_then(T::of)),
         }
     }
 
@@ -358,7 +363,12 @@ impl<'a> Act<'a> {
 
     /// The state of `subject`, which must be recorded.
     pub(crate) fn require<T: Noun>(&mut self, subject: &Subject) -> Result<T, Stop> {
-        self.load(subject)?.ok_or_else(|| RecordRefusal::Unknown(subject.clone()).into())
+        self.insist(subject).cloned()
+    }
+
+    /// The same without a copy.
+    pub(crate) fn insist<T: Noun>(&mut self, subject: &Subject) -> Result<&T, Stop> {
+        self.look_at(subject)?.ok_or_else(|| RecordRefusal::Unknown(subject.clone()).into())
     }
 
     /// The state of `subject`, which the record is about as well and leaves as it is.

@@ -220,7 +220,7 @@ fn check_sources(act: &mut Act<'_>, sources: &[Text<Name>]) -> Result<(), Stop> 
         return Err(RecordRefusal::List { field: "sources" }.into());
     }
     for source in sources {
-        act.require::<crate::state::people::Organization>(&act.organization_subject(&source.0)?)?;
+        act.insist::<crate::state::people::Organization>(&act.organization_subject(&source.0)?)?;
     }
     Ok(())
 }

@@ -104,11 +104,12 @@ fn check_chairs(act: &mut Act<'_>) -> Result<(), Stop> {
 }
 
 fn check_participant(act: &mut Act<'_>, pid: &Pid, signatory: &Signatory) -> Result<(), Stop> {
-    let subject = act.participant_subject(pid)?;
-    let participant = act.load::<Participant>(&subject)?;
+    let (subject, time) = (act.participant_subject(pid)?, act.time());
+    let participant = act.look_at::<Participant>(&subject)?;
     let participant = participant.ok_or_else(|| RecordRefusal::UnknownSigner(signatory.who.clone()))?;
     participant.check_current(pid)?;
-    participant.keys.check(&signatory.who, &signatory.key, act.time())?;
+    participant.keys.check(&signatory.who, &signatory.key, time)?;
+    let organization = participant.organization.clone();
     leave::check_signer(act, pid)?;
     let path = match signatory.capacity {
         Capacity::Participant | Capacity::OtherKey => return Ok(()),
@@ -124,7 +125,7 @@ fn check_participant(act: &mut Act<'_>, pid: &Pid, signatory: &Signatory) -> Res
             Some(deliverable) => role::editor_path(&deliverable),
             None => return Err(not_held(act, signatory)),
         },
-        Capacity::Delegate => match &participant.organization {
+        Capacity::Delegate => match organization {
             Some(organization) => format!("role/delegate/{organization}"),
             None => return Err(not_held(act, signatory)),
         },
@@ -139,11 +140,8 @@ fn check_participant(act: &mut Act<'_>, pid: &Pid, signatory: &Signatory) -> Res
         | Capacity::NewKey => return Err(not_held(act, signatory)),
     };
     let subject = act.subject(&path)?;
-    let time = act.time();
-    match act.load::<Role>(&subject)? {
-        Some(role) if role.is_held_by(pid, time) => Ok(()),
-        Some(_) | None => Err(not_held(act, signatory)),
-    }
+    let is_held = act.look_at::<Role>(&subject)?.is_some_and(|role| role.is_held_by(pid, time));
+    if is_held { Ok(()) } else { Err(not_held(act, signatory)) }
 }
 
 fn check_organization(act: &mut Act<'_>, signatory: &Signatory) -> Result<(), Stop> {

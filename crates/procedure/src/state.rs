@@ -54,7 +54,10 @@ pub use self::{
 pub const STATE_BYTES_MAX: usize = 262_144;
 
 /// The state of one kind of subject.
-pub trait Noun: Sized {
+pub trait Noun: Clone {
+    /// Finds it in `state`, if that is of this kind.
+    fn of(state: &SubjectState) -> Option<&Self>;
+
     /// Takes it out of `state`, if that is of this kind.
     fn take(state: SubjectState) -> Option<Self>;
 
@@ -79,6 +82,10 @@ macro_rules! nouns {
     (@impl $name:ident $noun:ident) => { nouns!(@noun $name $noun, held, held, std::convert::identity); };
     (@noun $name:ident $noun:ident, $held:ident, $taken:expr, $wrap:expr) => {
         impl Noun for $noun {
+            fn of(state: &SubjectState) -> Option<&Self> {
+                if let SubjectState::$name(held) = state { Some(held) } else { None }
+            }
+
             fn take(state: SubjectState) -> Option<Self> {
                 if let SubjectState::$name($held) = state { Some($taken) } else { None }
             }

@@ -50,9 +50,9 @@ pub(crate) fn owner(view: &View<'_>, record: &Heading) -> Result<Option<Name>, S
     };
     let in_group = |group: &Name| Subject::concat([group.as_str(), "/participant/", signer.who.as_str()]);
     let subject = record.group.as_ref().and_then(in_group);
-    let person = subject.map(|subject| view.state(&subject)).transpose()?.flatten().and_then(Participant::take);
-    let organization = person.and_then(|person| person.organization).map(|organization| organization.0);
-    Ok(Some(organization.unwrap_or_else(|| signer.who.clone())))
+    let person = subject.map(|subject| view.shared_state(&subject)).transpose()?.flatten();
+    let organization = person.as_deref().and_then(Participant::of).and_then(|person| person.organization.as_ref());
+    Ok(Some(organization.map_or(&signer.who, |organization| &organization.0).clone()))
 }
 
 #[cfg(test)]

@@ -8,7 +8,11 @@ use plenary_core::{
 use serde_json::json;
 
 use super::*;
-use crate::{execute::memory::Memory, state::STATE_BYTES_MAX};
+use crate::{
+    execute::memory::Memory,
+    state::{Contribution, STATE_BYTES_MAX},
+    values::{Label, Number, Title},
+};
 
 fn secret(seed: &str) -> SigningKey {
     SigningKey::from_bytes(Digest::of(format!("seed/{seed}").as_bytes()).as_bytes())
@@ -168,6 +172,36 @@ fn what_no_store_can_keep_is_in_no_block() {
         base.states.insert(subject.clone(), state);
         let refusal = check(&ledger, &base, moment(LATER), &correction);
         assert_eq!(refusal, (!has_room).then(|| RecordRefusal::Full(subject.clone()).into()));
+    }
+}
+
+#[test]
+fn a_contribution_that_is_not_tried_can_be_kept() {
+    let (label, date, digest) = ("L".repeat(Label::BYTES_MAX), "2017-10-17", Digest::ZERO.to_string());
+    let largest = json!({
+        "meeting": label, "title": "t".repeat(Title::BYTES_MAX), "author": "a".repeat(32),
+        "sources": vec!["o".repeat(Name::BYTES_MAX); Contribution::SOURCES_MAX],
+        "revision": u32::MAX, "revision_on_time": u32::MAX, "manifest": digest, "received": date, "revised": date,
+        "standing": "OnTime", "waivers": [], "parts": [], "carried_from": label, "patents": [], "taken_into": [],
+        "merged_into": "N".repeat(Number::BYTES_MAX), "word": "Author", "redactions": u32::MAX,
+    });
+    let waiver = json!({"rule": "R".repeat(1_000), "record": digest});
+    let patent = json!({"disclosure": "N".repeat(Number::BYTES_MAX), "revision": 1, "after_approval": false});
+    let labels: Vec<String> = (0..20_000).map(|number| format!("{number:016}")).collect();
+    //    a list, what it grows to, whether that can be kept
+    for (list, items, is_kept) in [
+        ("waivers", json!([]), true),
+        ("waivers", json!([waiver]), true),
+        ("waivers", json!(vec![waiver; 300]), false),
+        ("patents", json!(vec![patent; 10_000]), false),
+        ("sources", json!(labels), false),
+        ("taken_into", json!(labels), false),
+    ] {
+        let mut contribution = largest.clone();
+        contribution[list] = items;
+        let state = serde_json::from_value::<Contribution>(contribution).unwrap().wrap();
+        let read_again = state.encode().and_then(|bytes| SubjectState::decode(&bytes));
+        assert_eq!((state.is_storable(), read_again.is_ok()), (is_kept, is_kept), "{list}");
     }
 }
 
