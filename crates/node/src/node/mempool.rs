@@ -5,8 +5,9 @@
 //! which tells them that it waits. A record that some correct node has sent
 //! and that has waited long enough here is overdue: it goes into a block before
 //! all others, and a proposer that leaves it out finds no votes.
+#![expect(clippy::disallowed_types, reason = "the table is looked into; records are gone through as they arrived")]
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use plenary_core::{Digest, Height, Moment, Name, RawRecord, VerifiedRecord};
 use plenary_net::PeerName;
@@ -66,7 +67,7 @@ struct PendingRecord {
 /// The waiting records.
 #[derive(Debug, Default)]
 pub(crate) struct Mempool {
-    records: BTreeMap<Digest, PendingRecord>,
+    records: HashMap<Digest, PendingRecord>,
     /// Each signer's records, in the order of their arrival.
     queues: BTreeMap<Name, BTreeMap<u64, Digest>>,
     /// All records, in the order of their arrival.
@@ -149,8 +150,7 @@ impl Mempool {
     /// waiting first, `bytes_max` of them at most.
     pub(crate) fn reminders(&self, height: Height, bytes_max: usize) -> Vec<&VerifiedRecord> {
         let mut bytes = 0_usize;
-        let in_order = self.arrivals.values().filter_map(|id| self.records.get(id));
-        in_order
+        self.in_order()
             .take_while(|pending| pending.has_waited(height, BLOCKS_UNTIL_REMINDED))
             .map(|pending| &pending.record)
             .take_while(|record| {
@@ -166,8 +166,7 @@ impl Mempool {
     /// sure that every correct node will know of the record.
     pub(crate) fn overdue(&self, height: Height, blocks: u64, enough: usize) -> impl Iterator<Item = &VerifiedRecord> {
         // In the order of arrival, those that have not waited for long come last.
-        let passed_by = self.arrivals.values().filter_map(|id| self.records.get(id));
-        passed_by
+        self.in_order()
             .take_while(move |pending| pending.has_waited(height, blocks))
             .filter(move |pending| pending.senders.len().saturating_add(1) >= enough)
             .map(|pending| &pending.record)
@@ -184,8 +183,8 @@ impl Mempool {
         if time <= self.lasting {
             return Vec::new();
         }
-        let lapsed = |pending: &PendingRecord| pending.record.raw().heading().expires < time;
-        let ids: Vec<Digest> = self.records.iter().filter(|(_, pending)| lapsed(pending)).map(|(id, _)| *id).collect();
+        let files = self.records().map(VerifiedRecord::raw);
+        let ids: Vec<Digest> = files.filter(|file| file.heading().expires < time).map(RawRecord::id).collect();
         for id in &ids {
             self.remove(id);
         }
@@ -232,9 +231,13 @@ impl Mempool {
         self.records.get(id).map(|pending| &pending.record)
     }
 
-    /// All records that wait.
+    /// All records that wait, the longest waiting first.
     pub(crate) fn records(&self) -> impl Iterator<Item = &VerifiedRecord> {
-        self.records.values().map(|pending| &pending.record)
+        self.in_order().map(|pending| &pending.record)
+    }
+
+    fn in_order(&self) -> impl Iterator<Item = &PendingRecord> {
+        self.arrivals.values().filter_map(|id| self.records.get(id))
     }
 
     /// How many records wait.
