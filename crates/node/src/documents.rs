@@ -179,20 +179,23 @@ impl Documents {
         self.shared.store.view()?.naming(digest, from, limit)
     }
 
-    /// Takes note of what a record names that waits for a block.
-    pub(crate) fn expect(&self, record: &RawRecord) -> Result<(), StoreError> {
-        let (named, now) = (mentions::named(record.line()), clock::now());
-        if named.is_empty() {
-            return Ok(());
-        }
-        let (owner, lapses) = (quota::owner(&self.shared.store.view()?, record.heading())?, record.heading().expires);
-        let mut memory = self.memory();
-        for (digest, bytes) in named {
-            if AWAITED_MAX <= memory.awaited.len() {
-                memory.awaited.retain(|_, awaited| now < awaited.lapses);
+    /// Takes note of what records name that wait for a block.
+    pub(crate) fn expect<'a>(&self, records: impl IntoIterator<Item = &'a RawRecord>) -> Result<(), StoreError> {
+        let (view, now) = (self.shared.store.view()?, clock::now());
+        for record in records {
+            let named = mentions::named(record.line());
+            if named.is_empty() {
+                continue;
             }
-            if memory.awaited.len() < AWAITED_MAX {
-                memory.awaited.insert(digest, Awaited { bytes, lapses, owner: owner.clone() });
+            let (owner, lapses) = (quota::owner(&view, record.heading())?, record.heading().expires);
+            let mut memory = self.memory();
+            for (digest, bytes) in named {
+                if AWAITED_MAX <= memory.awaited.len() {
+                    memory.awaited.retain(|_, awaited| now < awaited.lapses);
+                }
+                if memory.awaited.len() < AWAITED_MAX {
+                    memory.awaited.insert(digest, Awaited { bytes, lapses, owner: owner.clone() });
+                }
             }
         }
         Ok(())

@@ -62,19 +62,19 @@ use crate::{
     error::NodeError,
     home::journal::Loss,
     peers::Peers,
-    shared::{Shared, Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
+    shared::{Admissions, Shared, Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
     signer::Signer,
     validators::Schedule,
 };
 
-/// The most records that members sent which are looked at in one turn.
+/// Once so many records that members sent were looked at in one turn, further ones wait for the next.
 const SUBMITS_AT_ONCE: usize = 32;
 
 /// Everything that can move a node.
 enum Event {
     /// Something happened on the network.
     Net(Box<NetEvent>),
-    /// A member sent a record.
+    /// A member sent records.
     Submit(Box<Submit>),
     /// Records of another node have been verified.
     Verified,
@@ -163,10 +163,7 @@ impl Node {
             let _stage = self.shared.stages.enter(Stage::Agree);
             match event {
                 Event::Net(event) => self.on_net(*event)?,
-                Event::Submit(submit) => {
-                    let others = std::iter::from_fn(|| sources.submit.try_recv().ok()).take(SUBMITS_AT_ONCE);
-                    self.on_submit(std::iter::once(*submit).chain(others).collect())?;
-                }
+                Event::Submit(submit) => self.on_submit(*submit, &mut sources.submit)?,
                 Event::Verified => self.take_arrivals(usize::MAX)?,
                 Event::Fetched => {
                     let next = self.sync.next_block();
@@ -439,22 +436,31 @@ impl Node {
         self.shared.note_waiting(waiting);
     }
 
-    fn on_submit(&mut self, submits: Vec<Submit>) -> Result<(), NodeError> {
+    /// Answers who has sent `first`, and some who wait behind.
+    fn on_submit(&mut self, first: Submit, others: &mut mpsc::Receiver<Submit>) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Admit);
-        let (records, answers): (Vec<_>, Vec<_>) = submits.into_iter().map(|one| (one.record, one.answer)).unzip();
-        for (answer, result) in answers.into_iter().zip(self.admit(records)?) {
+        let (mut records, mut senders, mut next) = (Vec::new(), Vec::new(), Some(first));
+        while let Some(submit) = next {
+            senders.push((submit.answer, submit.records.len()));
+            records.extend(submit.records);
+            next = (records.len() < SUBMITS_AT_ONCE).then(|| others.try_recv().ok()).flatten();
+        }
+        let mut admissions = self.admit(records)?.into_iter();
+        for (answer, count) in senders {
             // The member may have gone.
-            drop(answer.send(result));
+            drop(answer.send(admissions.by_ref().take(count).collect()));
         }
         Ok(())
     }
 
     /// Lets records wait for a block, unless they can be refused at once; what becomes of each.
-    fn admit(&mut self, records: Vec<VerifiedRecord>) -> Result<Vec<Result<Submission, ViewError>>, NodeError> {
+    fn admit(&mut self, records: Vec<VerifiedRecord>) -> Result<Admissions, NodeError> {
         let shared = Arc::clone(&self.shared);
         let view = shared.store.view()?;
         let trial = Trial::open(shared.store.ledger(), &view, clock::now()).map_err(NodeError::from_execute)?;
-        records.into_iter().map(|record| self.admit_one(record, &view, &trial)).collect()
+        let admissions = records.into_iter().map(|record| self.admit_one(record, &view, &trial)).collect();
+        self.note_waiting();
+        admissions
     }
 
     fn admit_one(
@@ -497,8 +503,8 @@ impl Node {
         }
         self.shared.submissions.pending(id);
         self.gossip.add([&record]);
-        self.note_waiting();
-        if self.mempool.len() == 1 || self.replica.round().is_none() {
+        let is_told = matches!(self.inputs.back(), Some(Input::RecordsWaiting));
+        if !is_told && (self.mempool.len() == 1 || self.replica.round().is_none()) {
             self.inputs.push_back(Input::RecordsWaiting);
         }
         Ok(Ok(Submission::Pending))

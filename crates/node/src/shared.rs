@@ -25,7 +25,7 @@ use plenary_net::{PEERS, Peer, PeerName};
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::Store;
 use tokio::{
-    sync::{mpsc, oneshot, watch},
+    sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch},
     time::timeout,
 };
 
@@ -48,12 +48,16 @@ const SUBMIT_QUEUE: usize = 4_096;
 const CROWDED: usize = 3_072;
 const HELD_UP_MAX: Duration = Duration::from_millis(500);
 
-/// A record that was sent in, and where to say what became of it.
+/// What became of each of some records that were sent in.
+pub(crate) type Admissions = Vec<Result<Submission, ViewError>>;
+
+/// Records that were sent in together, and where to say what became of them.
 pub(crate) struct Submit {
-    /// The record; its signatures have been verified.
-    pub(crate) record: VerifiedRecord,
+    /// The records; their signatures have been verified.
+    pub(crate) records: Vec<VerifiedRecord>,
     /// Where the answer goes.
-    pub(crate) answer: oneshot::Sender<Result<Submission, ViewError>>,
+    pub(crate) answer: oneshot::Sender<Admissions>,
+    _room: OwnedSemaphorePermit,
 }
 
 /// What many threads use.
@@ -94,6 +98,8 @@ pub(crate) struct Shared {
     entries: BTreeMap<PeerName, SocketAddr>,
     /// The way into the loop.
     queue: mpsc::Sender<Submit>,
+    /// How many more records fit into that queue.
+    room: Arc<Semaphore>,
 }
 
 impl Shared {
@@ -126,6 +132,7 @@ impl Shared {
             addresses: config.net.peers.clone(),
             entries,
             queue,
+            room: Arc::new(Semaphore::new(SUBMIT_QUEUE)),
         };
         (Arc::new(shared), submitted)
     }
@@ -175,15 +182,17 @@ impl Shared {
         self.is_crowded.send_if_modified(|was| std::mem::replace(was, is_crowded) != is_crowded);
     }
 
-    /// Gives a record to the loop, and waits until it has looked at it.
-    pub(crate) async fn submit(&self, record: VerifiedRecord) -> Result<Submission, ViewError> {
+    /// Gives records to the loop, and waits until it has looked at them.
+    pub(crate) async fn submit(&self, records: &[VerifiedRecord]) -> Result<Admissions, ViewError> {
         if *self.is_crowded.borrow() {
             drop(timeout(HELD_UP_MAX, self.is_crowded.subscribe().wait_for(|is_crowded| !is_crowded)).await);
         }
         let (answer, answered) = oneshot::channel();
         // A full queue is answered at once, so that nobody waits behind a flood.
-        self.queue.try_send(Submit { record, answer }).map_err(|_| ViewError::Full)?;
-        answered.await.map_err(|_| ViewError::Stopped)?
+        let count = u32::try_from(records.len()).map_err(|_| ViewError::Full)?;
+        let room = Arc::clone(&self.room).try_acquire_many_owned(count).map_err(|_| ViewError::Full)?;
+        self.queue.try_send(Submit { records: records.to_vec(), answer, _room: room }).map_err(|_| ViewError::Full)?;
+        answered.await.map_err(|_| ViewError::Stopped)
     }
 
     /// Where a node is, if this one was told.

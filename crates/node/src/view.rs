@@ -342,6 +342,10 @@ impl View for NodeView {
     }
 
     fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission> {
+        Box::pin(async move { self.submit_all(vec![record]).await?.pop().unwrap_or(Err(ViewError::Stopped)) })
+    }
+
+    fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
         Box::pin(async move {
             let at = self.shared.store.head().height;
             if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
@@ -352,11 +356,10 @@ impl View for NodeView {
             if reachable.len() < needed {
                 return Err(ViewError::NoQuorum { reachable, missing, needed });
             }
-            let submission = self.shared.submit(record.clone()).await?;
-            if submission == Submission::Pending {
-                self.documents.expect(record.raw()).map_err(unreadable)?;
-            }
-            Ok(submission)
+            let answers = self.shared.submit(&records).await?;
+            let pending = records.iter().zip(&answers).filter(|(_, answer)| matches!(answer, Ok(Submission::Pending)));
+            self.documents.expect(pending.map(|(record, _)| record.raw())).map_err(unreadable)?;
+            Ok(answers)
         })
     }
 

@@ -41,9 +41,8 @@ pub const BATCH_MAX: usize = 100;
 /// batch leaves room for others.
 pub const BATCH_PARALLEL: usize = 8;
 
-/// The same for a batch of nothing but records. Those queue for their check with everybody else's, and each group of
-/// them wakes three threads; with a wait, each group would also take a block of its own.
-pub const RECORDS_PARALLEL: usize = 32;
+/// How many records are verified before they are handed to the node; after so many of a batch, others have their turn.
+pub const RECORDS_AT_ONCE: usize = 32;
 
 /// How long a request may take, from its last byte to the first of its answer.
 /// People give up at about this time, and what waits holds memory.

@@ -481,6 +481,17 @@ pub trait View: Send + Sync + 'static {
     /// Sends a record in. One that is known already is not sent again.
     fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission>;
 
+    /// Sends records in, in their order; what became of each, unless none can be taken now.
+    fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
+        Box::pin(async move {
+            let mut answers = Vec::new();
+            for record in records {
+                answers.push(self.submit(record).await);
+            }
+            Ok(answers)
+        })
+    }
+
     /// What became of a record.
     fn submission(&self, id: Digest) -> Answer<'_, Submission>;
 

@@ -4,7 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use plenary_core::{
     hash::Digest,
-    record::{FILE_BYTES_MAX, NAMESPACE, Record, VALIDITY_MS_MAX},
+    record::{FILE_BYTES_MAX, NAMESPACE, Record, VALIDITY_MS_MAX, id_of},
     signature::MemberKey,
 };
 use plenary_rpc::{answer::SubmissionState, client::ClientError, fault::FaultData};
@@ -164,6 +164,22 @@ async fn refusal(network: &Network, node: &str, file: &str) -> (i32, Box<FaultDa
     }
 }
 
+/// Sends batches at the same time, in which a sound record stands before each wrong one: each has its own answer.
+async fn mix(network: &Network, author: &Author, cases: &[Case]) {
+    let send = async |batch: usize| {
+        let client = network.client("operator-a");
+        let sound: Vec<_> = (0..cases.len()).map(|number| author.registers(&format!("mix-{batch}-{number}"))).collect();
+        let files: Vec<&str> = sound.iter().zip(cases).flat_map(|(sound, case)| [sound.as_str(), &case.file]).collect();
+        let answers = client.submit_all(&files).await.unwrap();
+        for ((answers, sound), Case { what, reason, .. }) in answers.chunks(2).zip(&sound).zip(cases) {
+            let [Ok(taken), Err(ClientError::Refused { data, .. })] = answers else { panic!("{what}: {answers:?}") };
+            assert_eq!((taken.id.0, data.reason.as_str()), (id_of(sound.as_bytes()), *reason), "{what}");
+            assert_eq!(client.submission(taken.id.0, PATIENCE).await.unwrap().state, SubmissionState::Final, "{what}");
+        }
+    };
+    tokio::join!(send(0), send(1), send(2));
+}
+
 /// Each wrong record is refused for its own reason and with what to do; a
 /// record that is sent again is final already; and none of it stays in memory.
 #[tokio::test(flavor = "multi_thread")]
@@ -177,6 +193,7 @@ async fn each_wrong_record_has_its_reason() {
         assert_eq!(&data.reason, reason, "{what}: {}", data.message);
         assert!(!data.remedy.is_empty() && !data.rule.is_empty() && !data.docs.is_empty(), "{what}: {data:?}");
     }
+    mix(&network, &author, &cases).await;
     resend(&network, &author).await;
     let network = Arc::new(network);
     let before = network.memory_kib("operator-a").1;

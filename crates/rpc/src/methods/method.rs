@@ -18,10 +18,7 @@ use crate::{
         self,
         rate::{ClientBucket, Rate},
     },
-    methods::{
-        Arguments, Param,
-        workers::{self, Workers},
-    },
+    methods::{Arguments, Param, workers::Workers},
     reason::Reason,
     view::View,
 };
@@ -152,7 +149,7 @@ impl Context {
             rate: Rate::default(),
             extensions: Extensions::new(),
             reads: semaphore(limits::READS_MAX),
-            checks: semaphore(checks.saturating_mul(workers::AT_ONCE * 2)),
+            checks: semaphore(checks.saturating_mul(limits::RECORDS_AT_ONCE * 2)),
             checkers: Arc::new(Workers::new(checks)),
             dossiers: semaphore(limits::DOSSIERS_MAX),
         }
@@ -163,7 +160,7 @@ impl Context {
         &self,
         read: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        spawn_blocking(self.job(&self.reads, read).await?).await.map_err(lost)?
+        spawn_blocking(self.job((&self.reads, 1), read).await?).await.map_err(lost)?
     }
 
     /// Checks what costs the processor more than the disk, once there is a permit.
@@ -171,7 +168,17 @@ impl Context {
         &self,
         check: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        self.checkers.run(self.job(&self.checks, check).await?).await.map_err(lost)?
+        self.check_many(1, check).await
+    }
+
+    /// The same for so many `records`, `limits::RECORDS_AT_ONCE` at most, with a permit for each.
+    pub(crate) async fn check_many<T: Send + 'static>(
+        &self,
+        records: usize,
+        check: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
+    ) -> Result<T, Fault> {
+        let job = self.job((&self.checks, u32::try_from(records).map_err(lost)?), check).await?;
+        self.checkers.run(records, job).await.map_err(lost)?
     }
 
     /// Makes a dossier, once there is a permit.
@@ -179,16 +186,16 @@ impl Context {
         &self,
         make: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        spawn_blocking(self.job(&self.dossiers, make).await?).await.map_err(lost)?
+        spawn_blocking(self.job((&self.dossiers, 1), make).await?).await.map_err(lost)?
     }
 
-    /// Waits for a permit; what is left to do on a thread that may block.
+    /// Waits for permits; what is left to do on a thread that may block.
     async fn job<T, F: FnOnce(&dyn View) -> T + Send>(
         &self,
-        permits: &Arc<Semaphore>,
+        (permits, count): (&Arc<Semaphore>, u32),
         read: F,
     ) -> Result<impl FnOnce() -> T + Send + use<T, F>, Fault> {
-        let permit = Arc::clone(permits).acquire_owned().await.map_err(lost)?;
+        let permit = Arc::clone(permits).acquire_many_owned(count).await.map_err(lost)?;
         let (view, bucket) = (Arc::clone(&self.view), self.extensions.get::<ClientBucket>().cloned());
         // The permit goes along, so that a caller that leaves does not free it before
         // the thread is free.

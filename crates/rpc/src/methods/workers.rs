@@ -9,8 +9,7 @@ use std::{
 
 use tokio::{sync::oneshot, task::spawn_blocking};
 
-/// How many jobs that wait are done before their results are handed over.
-pub(super) const AT_ONCE: usize = 32;
+use crate::limits::RECORDS_AT_ONCE;
 
 /// Work, which leaves the handing over of its result.
 type Job = Box<dyn FnOnce() -> Box<dyn FnOnce()> + Send>;
@@ -19,9 +18,22 @@ type Job = Box<dyn FnOnce() -> Box<dyn FnOnce()> + Send>;
 pub(super) struct Workers(Mutex<Queue>);
 
 struct Queue {
-    jobs: VecDeque<Job>,
+    /// Each with the number of records that it is about.
+    jobs: VecDeque<(usize, Job)>,
     /// How many more threads may work.
     idle: usize,
+}
+
+impl Queue {
+    /// The jobs that are done next, before their results are handed over.
+    fn take(&mut self) -> Vec<Job> {
+        let (mut jobs, mut records) = (Vec::new(), 0_usize);
+        while let Some((more, job)) = self.jobs.pop_front_if(|_| records < RECORDS_AT_ONCE) {
+            records = records.saturating_add(more);
+            jobs.push(job);
+        }
+        jobs
+    }
 }
 
 impl Workers {
@@ -31,13 +43,17 @@ impl Workers {
 
     pub(super) fn run<T: Send + 'static>(
         self: &Arc<Self>,
+        records: usize,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> oneshot::Receiver<T> {
         let ((sender, receiver), mut queue) = (oneshot::channel(), self.queue());
-        queue.jobs.push_back(Box::new(move || {
-            let result = work();
-            Box::new(move || drop(sender.send(result)))
-        }));
+        queue.jobs.push_back((
+            records,
+            Box::new(move || {
+                let result = work();
+                Box::new(move || drop(sender.send(result)))
+            }),
+        ));
         if let Some(idle) = queue.idle.checked_sub(1) {
             queue.idle = idle;
             let own = Arc::clone(self);
@@ -49,12 +65,11 @@ impl Workers {
     fn work(&self) {
         loop {
             let mut queue = self.queue();
-            let count = queue.jobs.len().min(AT_ONCE);
-            if count == 0 {
+            let jobs = queue.take();
+            if jobs.is_empty() {
                 queue.idle = queue.idle.saturating_add(1);
                 return;
             }
-            let jobs: Vec<Job> = queue.jobs.drain(..count).collect();
             drop(queue);
             let done: Vec<_> = jobs.into_iter().map(|job| job()).collect();
             done.into_iter().for_each(|hand_over| hand_over());

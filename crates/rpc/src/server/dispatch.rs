@@ -1,24 +1,27 @@
 //! Calls on their way to their methods: jsonrpsee's registry, filled from the
 //! table, and what every call goes through on either transport.
 
-use std::{future::ready, net::IpAddr, sync::Arc};
+use std::{collections::BTreeMap, future::ready, net::IpAddr, sync::Arc};
 
-use futures_util::{StreamExt as _, stream};
+use futures_util::{Stream, StreamExt as _, stream};
 use jsonrpsee::{
-    BatchResponseBuilder, MethodResponse, RpcModule,
+    BatchResponseBuilder, MethodResponse, ResponsePayload, RpcModule,
     core::middleware::{Batch, BatchEntry, BatchEntryErr, Notification},
     server::middleware::rpc::RpcServiceT,
-    types::{ErrorObjectOwned, Request},
+    types::{ErrorObjectOwned, Id, Request},
 };
 use tokio::time::{Instant, timeout_at};
 
 use crate::{
     fault::{Fault, timed_out},
     limits::{self, quota::Permit},
-    methods::{Arguments, Context, Json, Method},
+    methods::{
+        Arguments, Context, Json, Method, Param,
+        ledger::submission::{self, Submission},
+    },
     reason::Reason,
     server::send_quota::SendQuota,
-    view::{Answered, View},
+    view::Answered,
 };
 
 /// The method that answers the OpenRPC document. It is not in the document's
@@ -57,10 +60,87 @@ pub(crate) fn registry(context: Context, methods: Vec<Method>, document: Json) -
 pub(crate) struct CallService<S> {
     /// jsonrpsee's own dispatch.
     pub(crate) inner: S,
-    /// The names that there are.
-    pub(crate) names: Arc<[&'static str]>,
-    /// What takes note of the answers.
-    pub(crate) view: Arc<dyn View>,
+    /// The methods that there are.
+    pub(crate) table: Arc<Table>,
+}
+
+/// The methods by their names, and where they are carried out.
+pub(crate) struct Table {
+    params: BTreeMap<&'static str, &'static [Param]>,
+    context: Context,
+}
+
+impl Table {
+    pub(crate) fn new(context: Context, methods: &[Method]) -> Self {
+        let params = methods.iter().map(|method| (method.info.name, method.info.params));
+        Self { params: params.chain([(DISCOVER, [].as_slice())]).collect(), context }
+    }
+
+    fn answered(&self, method: &'static str, begun: Instant, response: &MethodResponse) {
+        self.context.view.answered(&Answered { method, code: response.as_error_code(), took: begun.elapsed() });
+    }
+
+    /// The calls of a batch of nothing but records, with their arguments, unless something is wrong with one.
+    fn submissions<'a>(&self, batch: &'a Batch<'a>) -> Option<(Vec<&'a Request<'a>>, Vec<Arguments>)> {
+        let params = self.params.get(submission::SUBMIT)?;
+        let read = |entry: &'a Result<BatchEntry<'a>, _>| match entry {
+            Ok(BatchEntry::Call(call)) if call.method == submission::SUBMIT => {
+                Some((call, Arguments::read(params, call.params().as_str()).ok()?))
+            }
+            Ok(_) | Err(_) => None,
+        };
+        batch.iter().map(read).collect()
+    }
+
+    /// Carries those out together.
+    async fn submit_all(
+        &self,
+        (calls, arguments): (Vec<&Request<'_>>, Vec<Arguments>),
+        deadline: Option<Instant>,
+    ) -> Vec<Kept> {
+        let (begun, mut context) = (Instant::now(), self.context.clone());
+        context.extensions = calls.first().map(|call| call.extensions().clone()).unwrap_or_default();
+        let results = submission::submit_all(&context, arguments, deadline).await;
+        let respond = |(call, result): (&Request<'_>, Result<Submission, Fault>)| {
+            let response = match result {
+                Ok(result) => MethodResponse::response(call.id(), ResponsePayload::success(result), answer_bytes_max()),
+                Err(fault) => MethodResponse::error(call.id(), fault),
+            };
+            self.answered(submission::SUBMIT, begun, &response);
+            keep(call.id(), call.extensions().get(), response)
+        };
+        calls.into_iter().zip(results).map(respond).collect()
+    }
+}
+
+/// An answer in a batch, with a permit for as long as it waits for the others.
+type Kept = (MethodResponse, Option<Permit<IpAddr>>);
+
+fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept {
+    match quota.map(|quota| quota.try_acquire(response.as_json().get().len())).transpose() {
+        Ok(permit) => (response, permit.flatten()),
+        Err(fault) => (MethodResponse::error(id, fault), None),
+    }
+}
+
+/// Makes one answer of those of a batch.
+async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
+    let mut answers = std::pin::pin!(answers);
+    let (mut responses, mut permits) = (BatchResponseBuilder::new_with_limit(answer_bytes_max()), Vec::new());
+    while let Some((answer, permit)) = answers.next().await {
+        permits.extend(permit);
+        if let Err(too_large) = responses.append(answer) {
+            return too_large;
+        }
+    }
+    if responses.is_empty() {
+        return MethodResponse::notification();
+    }
+    MethodResponse::from_batch(responses.finish())
+}
+
+fn answer_bytes_max() -> usize {
+    usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX)
 }
 
 /// A fault for a text that is nested too deeply.
@@ -94,7 +174,7 @@ where
     /// Carries out one call that has been admitted, and takes note of it.
     async fn carry_out(&self, request: Request<'_>, deadline: Option<Instant>) -> MethodResponse {
         let begun = Instant::now();
-        let known = self.names.iter().copied().find(|name| *name == request.method);
+        let known = self.table.params.get_key_value(request.method_name()).map(|(name, _)| *name);
         let response = match known {
             Some(_) => self.run(request, deadline).await,
             None => {
@@ -102,8 +182,7 @@ where
                 MethodResponse::error(request.id, fault)
             }
         };
-        let method = known.unwrap_or("unknown");
-        self.view.answered(&Answered { method, code: response.as_error_code(), took: begun.elapsed() });
+        self.table.answered(known.unwrap_or("unknown"), begun, &response);
         response
     }
 
@@ -119,21 +198,16 @@ where
         }
     }
 
-    /// Answers one element of a batch, with a permit for as long as it waits for the others; a notification has no
-    /// answer.
+    /// Answers one element of a batch; a notification has no answer.
     async fn answer(
         &self,
         entry: Result<BatchEntry<'_>, BatchEntryErr<'_>>,
         deadline: Option<Instant>,
-    ) -> Option<(MethodResponse, Option<Permit<IpAddr>>)> {
+    ) -> Option<Kept> {
         match entry {
             Ok(BatchEntry::Call(request)) => {
                 let (id, quota) = (request.id.clone().into_owned(), request.extensions().get::<SendQuota>().cloned());
-                let response = self.carry_out(request, deadline).await;
-                match quota.map(|quota| quota.try_acquire(response.as_json().get().len())).transpose() {
-                    Ok(permit) => Some((response, permit.flatten())),
-                    Err(fault) => Some((MethodResponse::error(id, fault), None)),
-                }
+                Some(keep(id, quota.as_ref(), self.carry_out(request, deadline).await))
             }
             Ok(BatchEntry::Notification(_)) => None,
             Err(error) => {
@@ -145,25 +219,11 @@ where
 
     async fn carry_out_batch(&self, batch: Batch<'_>) -> MethodResponse {
         let deadline = deadline();
-        let is_record = |entry: &BatchEntry<'_>| entry.method_name() == "ledger_submitRecord";
-        let are_records = batch.iter().all(|entry| entry.as_ref().is_ok_and(is_record));
-        let parallel = if are_records { limits::RECORDS_PARALLEL } else { limits::BATCH_PARALLEL };
+        if let Some(submissions) = self.table.submissions(&batch) {
+            return gather(stream::iter(self.table.submit_all(submissions, deadline).await)).await;
+        }
         let answers: Vec<_> = batch.into_iter().map(|entry| self.answer(entry, deadline)).collect();
-        let answers = stream::iter(answers).buffered(parallel);
-        let mut answers = std::pin::pin!(answers);
-        let size = usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX);
-        let (mut responses, mut permits) = (BatchResponseBuilder::new_with_limit(size), Vec::new());
-        while let Some(answer) = answers.next().await {
-            let Some((answer, permit)) = answer else { continue };
-            permits.extend(permit);
-            if let Err(too_large) = responses.append(answer) {
-                return too_large;
-            }
-        }
-        if responses.is_empty() {
-            return MethodResponse::notification();
-        }
-        MethodResponse::from_batch(responses.finish())
+        gather(stream::iter(answers).buffered(limits::BATCH_PARALLEL).filter_map(ready)).await
     }
 }
 

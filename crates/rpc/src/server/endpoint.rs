@@ -37,12 +37,11 @@ use crate::{
     server::{
         body::{self, BodyError},
         depth,
-        dispatch::{self, CallService},
+        dispatch::{self, CallService, Table},
         host, ids,
         response::{harden, refuse},
         send_quota::SendQuota,
     },
-    view::View,
 };
 
 /// The length of the answer `null`; no JSON-RPC answer is so short.
@@ -62,24 +61,20 @@ pub(crate) struct Endpoint {
 
 /// Puts a `CallService` before jsonrpsee's own dispatch.
 #[derive(Clone)]
-pub(crate) struct CallLayer {
-    names: Arc<[&'static str]>,
-    view: Arc<dyn View>,
-}
+pub(crate) struct CallLayer(Arc<Table>);
 
 impl<S> Layer<S> for CallLayer {
     type Service = CallService<S>;
 
     fn layer(&self, inner: S) -> CallService<S> {
-        CallService { inner, names: Arc::clone(&self.names), view: Arc::clone(&self.view) }
+        CallService { inner, table: Arc::clone(&self.0) }
     }
 }
 
 impl Endpoint {
     /// An endpoint for the methods of the table.
     pub(crate) fn new(context: Context, methods: Vec<Method>, document: Json, limiter: Arc<RateLimiter>) -> Self {
-        let names = methods.iter().map(|method| method.info.name).chain([dispatch::DISCOVER]).collect();
-        let layer = CallLayer { names, view: Arc::clone(&context.view) };
+        let layer = CallLayer(Arc::new(Table::new(context.clone(), &methods)));
         let (stop, handle): (StopHandle, ServerHandle) = stop_channel();
         let config = ServerConfig::builder()
             .max_request_body_size(u32::try_from(limits::BODY_BYTES_MAX).unwrap_or(u32::MAX))

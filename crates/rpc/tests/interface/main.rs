@@ -4,6 +4,7 @@
 #![allow(clippy::arithmetic_side_effects, clippy::as_conversions, reason = "a failing test may panic")]
 #![allow(clippy::wildcard_enum_match_arm, reason = "most matches here are over JSON, whose kinds are all known")]
 
+mod batches;
 mod calls;
 mod documents;
 mod events;

@@ -2,14 +2,16 @@
 
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use plenary_core::{Digest, RawRecord, VerifiedRecord};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
 
 use crate::{
-    fault::{Fault, FaultData},
+    fault::{Fault, FaultData, timed_out},
     json::Hash,
+    limits,
     methods::{
         Arguments, Context, Kind, Method, Reply,
         ledger::record::{RecordLine, line_at},
@@ -60,6 +62,12 @@ pub struct RefusalLine {
 
 pub(crate) type Look = (Digest, Option<u64>, Option<VerifiedRecord>);
 
+/// A record's id, and how far it has come once the node has looked at it.
+type Sent = (Digest, view::Submission);
+
+/// The method whose calls are carried out together where a batch has no others.
+pub(crate) const SUBMIT: &str = "ledger_submitRecord";
+
 /// The methods.
 pub(crate) fn methods() -> Vec<Method> {
     methods! {
@@ -78,34 +86,86 @@ pub(crate) fn methods() -> Vec<Method> {
 }
 
 pub(crate) fn submit(context: Context, arguments: Arguments) -> Reply<Submission> {
-    Box::pin(async move {
-        let deadline = deadline(&arguments);
-        let text = arguments.text("record").unwrap_or_default().to_owned();
+    Box::pin(async move { submit_all(&context, vec![arguments], None).await.pop().unwrap_or_else(lost) })
+}
+
+fn lost<T>() -> Result<T, Fault> {
+    Err(Fault::new(Reason::INTERNAL, "the call was lost"))
+}
+
+/// Carries out calls of `ledger_submitRecord` in their order: all records are sent in before any is waited for.
+///
+/// Those that are not done by `limit` are given up.
+pub(crate) async fn submit_all(
+    context: &Context,
+    calls: Vec<Arguments>,
+    limit: Option<Instant>,
+) -> Vec<Result<Submission, Fault>> {
+    let deadlines: Vec<_> = calls.iter().map(deadline).collect();
+    let (mut sent, mut calls) = (Vec::with_capacity(calls.len()), calls.into_iter());
+    while 0 < calls.len() {
+        let some: Vec<_> = calls.by_ref().take(limits::RECORDS_AT_ONCE).collect();
+        let count = some.len();
+        sent.extend(send_in(context, some, limit).await.unwrap_or_else(|fault| vec![Err(fault); count]));
+    }
+    let answer = |(sent, deadline): (Result<Sent, Fault>, _)| async move {
+        within(limit, settle(context, sent?, deadline)).await
+    };
+    join_all(sent.into_iter().zip(deadlines).map(answer)).await
+}
+
+async fn within<T>(limit: Option<Instant>, work: impl Future<Output = Result<T, Fault>>) -> Result<T, Fault> {
+    match limit {
+        Some(limit) => timeout_at(limit, work).await.map_err(|_| timed_out())?,
+        None => work.await,
+    }
+}
+
+/// Verifies records and hands them to the node together, since to wake a thread costs as much as to verify one.
+async fn send_in(
+    context: &Context,
+    calls: Vec<Arguments>,
+    limit: Option<Instant>,
+) -> Result<Vec<Result<Sent, Fault>>, Fault> {
+    let look = |view: &dyn View, call: &Arguments| look_at(view, call.text("record").unwrap_or_default());
+    let looks =
+        context.check_many(calls.len(), move |view| Ok(Vec::from_iter(calls.iter().map(|call| look(view, call)))));
+    let looks = within(limit, looks).await?;
+    let new: Vec<_> = looks.iter().flatten().filter_map(|(_, _, record)| record.clone()).collect();
+    let count = new.len();
+    let admit = async {
+        let admitted = if new.is_empty() { Vec::new() } else { context.view.submit_all(new).await? };
+        Ok(Vec::from_iter(admitted.into_iter().map(|admitted| admitted.map_err(Fault::from))))
+    };
+    let mut admitted = within(limit, admit).await.unwrap_or_else(|fault| vec![Err(fault); count]).into_iter();
+    let sent = |look: Result<Look, Fault>| match look? {
         // An id is taken once, so a record that the ledger has needs no second look.
-        let (id, known, record) = context.check(move |view| look_at(view, &text)).await?;
-        let state = match (known, record) {
-            (Some(index), _) => view::Submission::Final { index },
-            (None, Some(record)) => match context.view.submit(record).await? {
-                view::Submission::Pending | view::Submission::Unknown => match deadline {
-                    Some(deadline) => context.view.settled(id, deadline).await?,
-                    None => view::Submission::Pending,
-                },
-                settled @ (view::Submission::Final { .. } | view::Submission::Refused(_)) => settled,
-            },
-            (None, None) => view::Submission::Unknown,
-        };
-        match state {
-            view::Submission::Refused(refusal) => Err(refusal.into()),
-            // Nothing is to be read for an answer that only says how far it has come.
-            state @ (view::Submission::Unknown | view::Submission::Pending) => {
-                submission_answer(context.view.as_ref(), Hash(id), state)
-            }
-            // A block ends the wait of many at once, and a thread for each would cost more than their answers.
-            state @ view::Submission::Final { .. } => {
-                context.check(move |view| submission_answer(view, Hash(id), state)).await
-            }
+        (id, Some(index), _) => Ok((id, view::Submission::Final { index })),
+        (id, None, _) => Ok((id, admitted.next().unwrap_or_else(lost)?)),
+    };
+    Ok(looks.into_iter().map(sent).collect())
+}
+
+/// The answer about a record that was sent in, once it has come to its end or the caller's wait has.
+async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>) -> Result<Submission, Fault> {
+    let state = match (state, deadline) {
+        (view::Submission::Pending | view::Submission::Unknown, Some(deadline)) => {
+            context.view.settled(id, deadline).await?
         }
-    })
+        (view::Submission::Pending | view::Submission::Unknown, None) => view::Submission::Pending,
+        (settled @ (view::Submission::Final { .. } | view::Submission::Refused(_)), _) => settled,
+    };
+    match state {
+        view::Submission::Refused(refusal) => Err(refusal.into()),
+        // Nothing is to be read for an answer that only says how far it has come.
+        state @ (view::Submission::Unknown | view::Submission::Pending) => {
+            submission_answer(context.view.as_ref(), Hash(id), state)
+        }
+        // A block ends the wait of many at once, and a thread for each would cost more than their answers.
+        state @ view::Submission::Final { .. } => {
+            context.check(move |view| submission_answer(view, Hash(id), state)).await
+        }
+    }
 }
 
 /// Reads and verifies a record that the ledger does not have yet.

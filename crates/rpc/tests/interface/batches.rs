@@ -1,0 +1,68 @@
+//! Batches of nothing but records, which are carried out together and answered as each would be alone.
+
+use plenary_rpc::{limits, view::ViewError};
+use plenary_tests::{
+    node::{Mood, Node},
+    records::registration,
+};
+use serde_json::{Value, json};
+
+use crate::{open, post};
+
+fn submission(id: usize, params: &Value) -> Value {
+    json!({ "jsonrpc": "2.0", "id": id, "method": "ledger_submitRecord", "params": params })
+}
+
+/// More than are verified at once: new ones, one that the ledger has, and wrong ones among them.
+fn submissions(view: &Node) -> Vec<Value> {
+    let params = |number: usize| {
+        let file = registration(view.id(), &format!("org-{number:04}")).to_string();
+        match number % 7 {
+            2 => json!({ "record": file.replace("org-", "gro-") }),
+            3 => json!([file, 1_000]),
+            5 => json!({ "record": "no record" }),
+            _ => json!({ "record": file }),
+        }
+    };
+    (0..limits::RECORDS_AT_ONCE * 2 + 3).map(|number| submission(number, &params(number))).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_record_is_answered_as_it_is_alone() {
+    let others = [
+        None,
+        Some(submission(99, &json!({ "recrod": "" }))),
+        Some(json!({ "jsonrpc": "2.0", "id": "head", "method": "node_getVersion" })),
+    ];
+    for (mood, other) in [Mood::Well, Mood::Slow, Mood::Strict, Mood::Silent(ViewError::Full)]
+        .into_iter()
+        .map(|mood| (mood, None))
+        .chain(others.map(|other| (Mood::Slow, other)))
+    {
+        let [together, alone] = [(); 2].map(|()| Node::with(1));
+        let calls: Vec<Value> = submissions(&together).into_iter().chain(other).collect();
+        together.feel(mood.clone());
+        alone.feel(mood.clone());
+        let (router, mut expected) = (open(&alone), Vec::new());
+        for call in &calls {
+            expected.push(post(&router, call.to_string()).await.body);
+        }
+        assert_eq!(expected[0]["result"]["state"], "final");
+        assert_eq!(expected[2]["error"]["data"]["reason"], "bad_signature");
+        assert_eq!(post(&open(&together), json!(calls).to_string()).await.body, json!(expected), "{mood:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn records_that_take_too_long_are_given_up() {
+    let view = Node::with(1);
+    view.feel(Mood::Hanging);
+    let calls = submissions(&view);
+    let answers = post(&open(&view), json!(calls).to_string()).await.body;
+    assert_eq!(answers.as_array().unwrap().len(), calls.len());
+    // What did not wait for the node has its own answer.
+    assert_eq!(answers[0]["result"]["state"], "final");
+    for (number, reason) in [(1, "timed_out"), (2, "bad_signature"), (calls.len() - 1, "timed_out")] {
+        assert_eq!(answers[number]["error"]["data"]["reason"], reason, "{number}");
+    }
+}
