@@ -66,34 +66,58 @@ install_alone() { # package, and the program in it: the package would start a se
   rm -r "$folder"
 }
 
-second_build() { # profile; for x86-64-v4 with IFMA, which curve25519-dalek takes as the sign to verify with AVX-512
-  local rocksdb
-  # Its C++ is most of a build and gains little, so the library of the first one is linked.
-  rocksdb=$(cargo build --profile "$1" --locked --quiet --message-format json |
+shared_rocksdb() { # prints the folder of the library that demonstration and tests are linked with
+  local folder
+  folder=$(cargo check --release --locked --message-format json |
     sed -n 's/.*"out_dir":"\([^"]*\/librocksdb-sys-[^"]*\)".*/\1/p')
-  [[ -f "$rocksdb/librocksdb.a" ]] || {
-    echo "the first build's RocksDB is not found" >&2
+  [[ -f "$folder/librocksdb.a" ]] || {
+    echo "the build of RocksDB is not found" >&2
     return 1
   }
-  # With a target the flags reach no build script, so that a machine without these instructions can build it too.
-  ROCKSDB_LIB_DIR=$rocksdb ROCKSDB_STATIC=1 RUSTFLAGS='-C target-cpu=x86-64-v4 -C target-feature=+avx512ifma' \
-    cargo build --profile "$1" --locked --target "$X86_64"
+  echo "$folder"
+}
+
+build() { # profile, and flags for the compiler
+  # With a target the flags reach no build script, so that a machine without their instructions can build it too.
+  CARGO_ENCODED_RUSTFLAGS=$(IFS=$'\x1f' && echo "${*:2}") \
+    cargo build --profile "$1" --locked --target "$(rustc --print host-tuple)"
+}
+
+train() { # the program's place, and the file for what the compiler learns of which code runs often
+  local counts
+  rustup component add llvm-tools
+  build dist -Cprofile-generate
+  counts=$(mktemp -d)
+  # Code that does not run here is made small rather than fast.
+  LLVM_PROFILE_FILE=$counts/%m.profraw "$1" testnet bench --quiet --seconds 10 \
+    --participants 500 --organisations 500 --positions 1000 --also catch-up,pages >/dev/null
+  "$(rustc --print target-libdir)/../bin/llvm-profdata" merge --output "$2" "$counts"
+  rm -r "$counts"
 }
 
 package() { # profile, whose folder has the same name, but for dev
-  local target=${CARGO_TARGET_DIR:-target} folder=${1/#dev/debug} stage=target/package
-  local built=$target/$folder
+  local target=${CARGO_TARGET_DIR:-target} folder=${1/#dev/debug} stage=target/package host trained=()
+  host=$(rustc --print host-tuple)
+  local built=$target/$folder program=$target/$host/$folder/plenary
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked
+  # RocksDB's C++ is most of a build, and gains little from what makes these differ.
+  ROCKSDB_LIB_DIR=$(shared_rocksdb)
   PLENARY_COMMIT=$(git rev-parse HEAD || echo unknown)
-  export PLENARY_COMMIT
-  cargo build --profile "$1" --locked
+  export PLENARY_COMMIT ROCKSDB_LIB_DIR ROCKSDB_STATIC=1
   rm -rf "$stage"
-  mkdir -p "$stage/lib"
-  cp node-config/choose-build "$stage/lib"
-  if [[ "$(rustc --print host-tuple)" == "$X86_64" ]]; then
-    second_build "$1"
-    strip -o "$stage/lib/plenary-x86-64-v4" "$target/$X86_64/$folder/plenary"
+  mkdir -p "$stage/lib" "$built"
+  if [[ "$1" == dist ]]; then
+    train "$program" "$stage/plenary.profdata"
+    trained=("-Cprofile-use=$PWD/$stage/plenary.profdata")
   fi
+  build "$1" "${trained[@]}"
+  cp --remove-destination "$program" "$built/plenary"
+  if [[ "$host" == "$X86_64" ]]; then
+    # curve25519-dalek takes IFMA as the sign to verify with AVX-512.
+    build "$1" "${trained[@]}" -Ctarget-cpu=x86-64-v4 -Ctarget-feature=+avx512ifma
+    strip -o "$stage/lib/plenary-x86-64-v4" "$program"
+  fi
+  cp node-config/choose-build "$stage/lib"
   "$built/plenary" man "$stage/man" --quiet
   gzip --best --no-name "$stage"/man/*
   "$built/plenary" completions bash >"$stage/plenary"
