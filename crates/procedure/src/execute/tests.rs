@@ -186,7 +186,8 @@ fn a_contribution_that_is_not_tried_can_be_kept() {
         "merged_into": "N".repeat(Number::BYTES_MAX), "word": "Author", "redactions": u32::MAX,
     });
     let waiver = json!({"rule": "R".repeat(1_000), "record": digest});
-    let patent = json!({"disclosure": "N".repeat(Number::BYTES_MAX), "revision": 1, "after_approval": false});
+    let number = "N".repeat(Number::BYTES_MAX);
+    let patent = json!({"disclosure": number, "revision": 1, "after_approval": false, "contacts": 0});
     let labels: Vec<String> = (0..20_000).map(|number| format!("{number:016}")).collect();
     //    a list, what it grows to, whether that can be kept
     for (list, items, is_kept) in [

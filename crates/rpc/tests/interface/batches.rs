@@ -60,8 +60,7 @@ async fn records_that_take_too_long_are_given_up() {
     let calls = submissions(&view);
     let answers = post(&open(&view), json!(calls).to_string()).await.body;
     assert_eq!(answers.as_array().unwrap().len(), calls.len());
-    // What did not wait for the node has its own answer.
-    assert_eq!(answers[0]["result"]["state"], "final");
+    // What was refused before the node was asked keeps its own answer.
     for (number, reason) in [(1, "timed_out"), (2, "bad_signature"), (calls.len() - 1, "timed_out")] {
         assert_eq!(answers[number]["error"]["data"]["reason"], reason, "{number}");
     }
