@@ -181,7 +181,8 @@ impl Block {
 
     /// Encodes the block, or fails if it exceeds `LARGE_BLOCK_BYTES_MAX`.
     pub fn encode(&self) -> Result<Vec<u8>, CodecError> {
-        codec::encode::<LARGE_BLOCK_BYTES_MAX, Self>(self)
+        let mut bytes = Vec::with_capacity(self.encoded_len());
+        codec::append::<LARGE_BLOCK_BYTES_MAX, Self>(self, &mut bytes).map(|()| bytes)
     }
 
     /// Decodes a block whose records are those that its header names.

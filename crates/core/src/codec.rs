@@ -4,7 +4,10 @@
 //! encoding. Every message type brings its limit, because a nine-byte input
 //! may claim a vector of 2^40 bytes. Input must be consumed exactly.
 
-use bincode::config::{Configuration, Fixint, Limit, LittleEndian};
+use bincode::{
+    config::{Configuration, Fixint, Limit, LittleEndian},
+    error::DecodeError,
+};
 use serde::{Serialize, de::DeserializeOwned};
 use thiserror::Error;
 
@@ -33,7 +36,9 @@ pub enum CodecError {
 /// What most values fit into.
 const USUAL_BYTES: usize = 512;
 
-const fn config<const LIMIT: usize>() -> Configuration<LittleEndian, Fixint, Limit<LIMIT>> {
+type Settings<const LIMIT: usize> = Configuration<LittleEndian, Fixint, Limit<LIMIT>>;
+
+const fn config<const LIMIT: usize>() -> Settings<LIMIT> {
     bincode::config::standard().with_little_endian().with_fixed_int_encoding().with_limit::<LIMIT>()
 }
 
@@ -63,18 +68,35 @@ pub fn reads_back<const LIMIT: usize, T: Serialize + DeserializeOwned + PartialE
 /// The value is encoded again and compared, so that what is hashed or signed
 /// has one spelling only.
 pub fn decode<const LIMIT: usize, T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, CodecError> {
-    if bytes.len() > LIMIT {
-        return Err(CodecError::TooLong { found: bytes.len(), limit: LIMIT });
-    }
-    let (value, read) =
-        bincode::serde::decode_from_slice::<T, _>(bytes, config::<LIMIT>()).map_err(|_| CodecError::Malformed)?;
-    if read != bytes.len() {
-        return Err(CodecError::Trailing(bytes.len().saturating_sub(read)));
-    }
-    if encode::<LIMIT, T>(&value)? != bytes {
+    let value = read_whole::<LIMIT, T>(bytes, bincode::serde::decode_from_slice)?;
+    let mut again = Vec::with_capacity(bytes.len());
+    append::<LIMIT, T>(&value, &mut again)?;
+    if again != bytes {
         return Err(CodecError::NotCanonical);
     }
     Ok(value)
+}
+
+/// Finds the strings in a list of byte strings, where they are. Such a list has one encoding.
+pub fn split<const LIMIT: usize>(bytes: &[u8]) -> Result<Vec<&[u8]>, CodecError> {
+    read_whole::<LIMIT, _>(bytes, bincode::serde::borrow_decode_from_slice)
+}
+
+/// The same for a list of pairs.
+pub fn split_pairs<const LIMIT: usize>(bytes: &[u8]) -> Result<Vec<[&[u8]; 2]>, CodecError> {
+    read_whole::<LIMIT, _>(bytes, bincode::serde::borrow_decode_from_slice)
+}
+
+/// What `read` makes of `bytes`, if there are not too many and it takes them all.
+fn read_whole<'a, const LIMIT: usize, T>(
+    bytes: &'a [u8],
+    read: impl FnOnce(&'a [u8], Settings<LIMIT>) -> Result<(T, usize), DecodeError>,
+) -> Result<T, CodecError> {
+    if bytes.len() > LIMIT {
+        return Err(CodecError::TooLong { found: bytes.len(), limit: LIMIT });
+    }
+    let (value, read) = read(bytes, config()).map_err(|_| CodecError::Malformed)?;
+    if read == bytes.len() { Ok(value) } else { Err(CodecError::Trailing(bytes.len().saturating_sub(read))) }
 }
 
 /// Lists of byte strings, for `#[serde(with = "codec::byte_strings")]`.
@@ -166,6 +188,20 @@ mod tests {
         let mut bomb = 1_u64.to_le_bytes().to_vec();
         bomb.extend((1_u64 << 40).to_le_bytes());
         assert_eq!(decode::<1024, Strings>(&bomb), Err(CodecError::Malformed));
+    }
+
+    #[test]
+    fn strings_are_found_where_they_would_be_decoded() {
+        let bytes = encode::<64, Strings>(&Strings(vec![vec![1, 2, 0xff], vec![], vec![7; 20]])).unwrap();
+        let changed = |(at, byte): (usize, u8)| [&bytes[..at], &[byte], &bytes[at..][1..]].concat();
+        let places = (0..bytes.len()).flat_map(|at| [0, 1, 2, 4, 0xff].map(|byte| (at, byte)));
+        let cut = (0..=bytes.len()).map(|length| bytes[..length].to_vec());
+        for bytes in places.map(changed).chain(cut).chain([bytes.repeat(2)]) {
+            let found = split::<64>(&bytes).map(|list| Strings(list.into_iter().map(<[u8]>::to_vec).collect()));
+            assert_eq!(found, decode::<64, Strings>(&bytes), "{bytes:?}");
+        }
+        let pairs = encode::<64, Vec<(Vec<u8>, Vec<u8>)>>(&vec![(vec![1, 2], vec![3])]).unwrap();
+        assert_eq!(split_pairs::<64>(&pairs), Ok(vec![[&[1, 2][..], &[3]]]));
     }
 
     #[test]

@@ -1,6 +1,10 @@
 //! SHA-256 digests, always with the domain that they belong to.
 
-use std::{cmp::Ordering, fmt};
+use std::{
+    cmp::Ordering,
+    fmt,
+    hash::{Hash, Hasher},
+};
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -8,7 +12,7 @@ use sha2::{Digest as _, Sha256};
 const PREFIX: &str = "sha256:";
 
 /// A SHA-256 digest, written `sha256:` and 64 lower-case hexadecimal digits.
-#[derive(Clone, Copy, Default, Eq, Hash, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Default, Eq, PartialEq, Serialize, Deserialize)]
 pub struct Digest([u8; 32]);
 
 impl Digest {
@@ -90,6 +94,14 @@ impl Ord for Digest {
     fn cmp(&self, other: &Self) -> Ordering {
         let first = |digest: &Self| digest.0.first_chunk().copied().map(u64::from_be_bytes);
         first(self).cmp(&first(other)).then_with(|| self.0.cmp(&other.0))
+    }
+}
+
+/// Sixteen bytes tell digests apart in a table, whoever has chosen what they are of.
+impl Hash for Digest {
+    #[inline]
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write(self.0.split_at(16).0);
     }
 }
 

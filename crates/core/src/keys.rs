@@ -49,7 +49,7 @@ impl fmt::Debug for ValidatorKey {
 /// The points of sound keys that were read lately: to find one takes a tenth of a verification.
 ///
 /// What is in here changes no result.
-static POINTS: Mutex<BTreeMap<[u8; 32], VerifyingKey>> = Mutex::new(BTreeMap::new());
+static POINTS: Mutex<BTreeMap<[u128; 2], VerifyingKey>> = Mutex::new(BTreeMap::new());
 
 /// The most of them, some three megabytes.
 const POINTS_MAX: usize = 8_192;
@@ -57,7 +57,9 @@ const POINTS_MAX: usize = 8_192;
 /// Reads a public key that is canonical and not of small order.
 pub fn sound_key(bytes: &[u8; 32]) -> Option<VerifyingKey> {
     let points = || POINTS.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = points().get(bytes) {
+    // As numbers they are compared without a call.
+    let halves = [bytes.first_chunk()?, bytes.last_chunk()?].map(|half| u128::from_le_bytes(*half));
+    if let Some(known) = points().get(&halves) {
         return Some(*known);
     }
     let key = VerifyingKey::from_bytes(bytes).ok().filter(|key| is_canonical(bytes) && !key.is_weak())?;
@@ -65,7 +67,7 @@ pub fn sound_key(bytes: &[u8; 32]) -> Option<VerifyingKey> {
     if POINTS_MAX <= points.len() {
         points.clear();
     }
-    points.insert(*bytes, key);
+    points.insert(halves, key);
     Some(key)
 }
 

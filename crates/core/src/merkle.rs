@@ -165,6 +165,26 @@ impl<N: TreeNodes> Tree<N> {
         Ok(index)
     }
 
+    /// Appends many leaves, one level after the other.
+    pub fn append_all(&mut self, leaves: Vec<Digest>) -> Result<(), TreeError<N::Error>> {
+        let size = u64::try_from(leaves.len()).ok().and_then(|more| self.size.checked_add(more));
+        let size = size.ok_or(TreeError::Full)?;
+        let mut new = Vec::with_capacity(leaves.len().saturating_mul(2));
+        let (mut first, mut hashes) = (NodeId { level: 0, index: self.size }, leaves);
+        while !hashes.is_empty() {
+            let ids = (first.index..at_level(size, first.level)).map(|index| NodeId { index, ..first });
+            new.extend(ids.zip(hashes.iter().copied()));
+            if first.index & 1 == 1 {
+                hashes.insert(0, stored(self, NodeId { index: first.index ^ 1, ..first })?);
+            }
+            hashes = hashes.as_chunks().0.iter().map(|[left, right]| node_hash(left, right)).collect();
+            first = NodeId { level: first.level.saturating_add(1), index: first.index >> 1 };
+        }
+        self.changes.append(&mut Nodes::from_iter(new));
+        self.size = size;
+        Ok(())
+    }
+
     /// Puts another hash in the place of leaf `index`.
     pub fn update(&mut self, index: u64, leaf: Digest) -> Result<(), TreeError<N::Error>> {
         if self.size <= index {

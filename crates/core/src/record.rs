@@ -11,6 +11,7 @@
 //! its SHA-256 is the record's id.
 
 use std::{
+    cmp::Ordering,
     fmt,
     sync::{Arc, OnceLock},
 };
@@ -90,7 +91,7 @@ pub enum RecordError {
 /// A short lower-case name: of a group, an organisation, a participant, a role.
 ///
 /// One to forty letters, digits and `-`, beginning and ending with a letter or digit.
-#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Name(ArrayString<{ Self::BYTES_MAX }>);
 
 impl Name {
@@ -99,8 +100,9 @@ impl Name {
 
     /// Reads a name.
     pub fn parse(text: &str) -> Option<Self> {
-        let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-        let is_name = text.bytes().all(|byte| plain(byte) || byte == b'-')
+        // Without a branch for each byte: in a pseudonym, letters and digits take turns at random.
+        let plain = |byte: u8| byte.is_ascii_lowercase() | byte.is_ascii_digit();
+        let is_name = text.bytes().fold(true, |all, byte| all & (plain(byte) | (byte == b'-')))
             && text.bytes().next().is_some_and(plain)
             && text.bytes().next_back().is_some_and(plain);
         ArrayString::from(text).ok().filter(|_| is_name).map(Self)
@@ -109,6 +111,23 @@ impl Name {
     /// The name.
     pub fn as_str(&self) -> &str {
         &self.0
+    }
+}
+
+/// The order of the texts. Their first eight bytes mostly decide, without a call.
+impl Ord for Name {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        let first = |name: &Self| name.0.as_bytes().first_chunk().copied().map(u64::from_be_bytes);
+        let beginnings = first(self).zip(first(other)).map_or(Ordering::Equal, |(own, theirs)| own.cmp(&theirs));
+        beginnings.then_with(|| self.0.cmp(&other.0))
+    }
+}
+
+impl PartialOrd for Name {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 
@@ -509,6 +528,15 @@ mod tests {
             let record = Record { expires: Moment::parse(expires).unwrap(), ..record() };
             let read = Record::from_line(&record.to_line().unwrap());
             assert_eq!(read, if is_valid { Ok(record) } else { Err(RecordError::Validity) }, "{expires}");
+        }
+    }
+
+    #[test]
+    fn names_are_in_the_order_of_their_texts() {
+        let texts =
+            ["0", "a", "a-b", "aaaaaaa", "aaaaaaaa", "aaaaaaaa0", "aaaaaaaab", "aaaaaaab", "aaaaaab", "baaaaaaa"];
+        for (one, other) in texts.into_iter().flat_map(|one| texts.map(|other| (one, other))) {
+            assert_eq!(Name::parse(one).unwrap().cmp(&Name::parse(other).unwrap()), one.cmp(other), "{one} {other}");
         }
     }
 }

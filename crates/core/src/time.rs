@@ -3,7 +3,7 @@
 use std::fmt::{self, Write as _};
 
 use arrayvec::ArrayString;
-use jiff::{Timestamp, civil};
+use jiff::{SignedDuration, Timestamp, civil, tz::Offset};
 use serde::{Deserialize, Serialize};
 
 /// A moment: milliseconds since 1970-01-01T00:00:00Z.
@@ -50,19 +50,33 @@ impl Moment {
 
     /// Reads the one spelling that `Display` writes.
     pub fn parse(text: &str) -> Option<Self> {
-        if !text.is_ascii() || text.len() > 24 {
+        let (whole, fraction) = text.strip_suffix('Z')?.as_bytes().split_first_chunk()?;
+        let [y1, y2, y3, y4, b'-', m1, m2, b'-', d1, d2, b'T', h1, h2, b':', n1, n2, b':', s1, s2] = *whole else {
             return None;
-        }
-        let stamp: Timestamp = text.parse().ok()?;
-        let moment = Self::from_ms(u64::try_from(stamp.as_millisecond()).ok()?)?;
-        is_spelled(moment, text).then_some(moment)
+        };
+        let ms = match *fraction {
+            [] => 0,
+            [b'.', f1, f2, f3] => number(&[f1, f2, f3]).filter(|ms| 0 < *ms)?,
+            _ => return None,
+        };
+        let two = |tens, ones| i8::try_from(number(&[tens, ones])?).ok();
+        let date = civil::Date::new(number(&[y1, y2, y3, y4])?, two(m1, m2)?, two(d1, d2)?).ok()?;
+        let time = civil::Time::new(two(h1, h2)?, two(n1, n2)?, two(s1, s2)?, 0).ok()?;
+        let second = Offset::UTC.to_timestamp(date.to_datetime(time)).ok()?;
+        Self::from_ms(u64::try_from(second.as_millisecond().checked_add(ms.into())?).ok()?)
     }
 }
 
-/// Whether `text` is how a moment or a date is written.
-fn is_spelled(value: impl fmt::Display, text: &str) -> bool {
+/// The number that so many decimal digits are.
+fn number(digits: &[u8]) -> Option<i16> {
+    let digit = |digit: &u8| i16::try_from(char::from(*digit).to_digit(10)?).ok();
+    digits.iter().try_fold(0_i16, |number, next| number.checked_mul(10)?.checked_add(digit(next)?))
+}
+
+/// Whether `text` is how a date is written.
+fn is_spelled(date: Date, text: &str) -> bool {
     let mut written = ArrayString::<32>::new();
-    write!(written, "{value}").is_ok() && written.as_str() == text
+    write!(written, "{date}").is_ok() && written.as_str() == text
 }
 
 impl fmt::Display for Moment {
@@ -86,7 +100,7 @@ impl Date {
         if text.len() != 10 {
             return None;
         }
-        Self::of(text.parse().ok()?).filter(|date| is_spelled(date, text))
+        Self::of(text.parse().ok()?).filter(|date| is_spelled(*date, text))
     }
 
     /// A date that can be read again: those before 1970 have no moments.
@@ -96,17 +110,17 @@ impl Date {
 
     /// Calendar days from `earlier` to this date; negative if it is later.
     pub fn days_since(self, earlier: Self) -> i64 {
-        earlier.0.until((jiff::Unit::Day, self.0)).map_or(0, |span| i64::from(span.get_days()))
+        self.0.duration_since(earlier.0).as_hours() / 24
     }
 
     /// The date `days` calendar days earlier, if there is one.
     pub fn minus_days(self, days: u32) -> Option<Self> {
-        self.0.checked_sub(jiff::Span::new().try_days(i64::from(days)).ok()?).ok().and_then(Self::of)
+        self.0.checked_sub(length(days)?).ok().and_then(Self::of)
     }
 
     /// The date `days` calendar days later, if there is one.
     pub fn plus_days(self, days: u32) -> Option<Self> {
-        self.0.checked_add(jiff::Span::new().try_days(i64::from(days)).ok()?).ok().map(Self)
+        self.0.checked_add(length(days)?).ok().map(Self)
     }
 
     /// The same day of the month `months` later, or that month's last day.
@@ -116,7 +130,7 @@ impl Date {
 
     /// The moment at which this date begins where clocks are `minutes` ahead of UTC.
     pub fn begins(self, minutes: i32) -> Option<Moment> {
-        let utc = self.0.to_zoned(jiff::tz::TimeZone::UTC).ok()?.timestamp().as_millisecond();
+        let utc = Offset::UTC.to_timestamp(self.0.into()).ok()?.as_millisecond();
         let shift = i64::from(minutes).checked_mul(60_000)?;
         Moment::from_ms(u64::try_from(utc.checked_sub(shift)?).ok()?)
     }
@@ -126,8 +140,13 @@ impl Date {
         let shift = i64::from(minutes).checked_mul(60_000)?;
         let local = i64::try_from(moment.as_ms()).ok()?.checked_add(shift)?;
         let stamp = Timestamp::from_millisecond(local).ok()?;
-        Self::of(jiff::tz::TimeZone::UTC.to_datetime(stamp).date())
+        Self::of(Offset::UTC.to_datetime(stamp).date())
     }
+}
+
+/// The length of so many civil days, which no zone changes.
+fn length(days: u32) -> Option<SignedDuration> {
+    i64::from(days).checked_mul(24).map(SignedDuration::from_hours)
 }
 
 impl fmt::Display for Date {
@@ -159,6 +178,40 @@ mod tests {
                 is_read.then(|| text.to_owned()),
                 "{text}"
             );
+        }
+    }
+
+    #[test]
+    fn a_text_is_a_moment_if_the_library_reads_it_and_writes_it_so() {
+        let expected = |text: &str| {
+            let ms = u64::try_from(text.parse::<Timestamp>().ok()?.as_millisecond()).ok()?;
+            Moment::from_ms(ms).filter(|moment| moment.to_string() == text)
+        };
+        let sound =
+            ["1970-01-01T00:00:00Z", "2000-02-29T23:59:50.100Z", "9999-12-30T22:00:00Z", "9999-12-30T21:00:00.001Z"];
+        for (text, at) in sound.into_iter().flat_map(|text| (0..text.len()).map(move |at| (text, at))) {
+            let (before, after) = text.split_at(at);
+            for new in "0123456789+-.,:TtZz é".chars().map(String::from).chain([String::new()]) {
+                for text in [format!("{before}{new}{after}"), format!("{before}{new}{}", &after[1..])] {
+                    assert_eq!(Moment::parse(&text), expected(&text), "{text}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn days_are_counted_as_the_calendar_does_up_to_both_ends() {
+        let dates = ["1970-01-01", "2000-02-28", "2019-03-31", "9999-12-30", "9999-12-31"];
+        for date in dates.map(|text| Date::parse(text).unwrap()) {
+            for days in [0, 1, 2, 366, 11_015, 2_932_896, 2_932_897, 7_304_485, u32::MAX] {
+                let span = jiff::Span::new().try_days(days).ok();
+                let (later, earlier) = (date.plus_days(days), date.minus_days(days));
+                assert_eq!(later, span.and_then(|span| date.0.checked_add(span).ok()).map(Date));
+                assert_eq!(earlier, span.and_then(|span| date.0.checked_sub(span).ok()).and_then(Date::of));
+                assert!(later.is_none_or(|later| later.days_since(date) == i64::from(days)));
+            }
+            let midnight = date.0.to_zoned(jiff::tz::TimeZone::UTC).ok().map(|it| it.timestamp().as_millisecond());
+            assert_eq!(date.begins(0).map(|it| i64::try_from(it.as_ms()).unwrap()), midnight);
         }
     }
 

@@ -236,3 +236,17 @@ fn the_largest_numbers_do_not_overflow() {
         }
     }
 }
+
+#[test]
+fn leaves_that_come_together_make_the_nodes_that_they_make_one_by_one() {
+    for (old, new) in (0..=SIZE_MAX).flat_map(|new| (0..=new).map(move |old| (old, new))) {
+        let base = tree(old);
+        let (mut singly, mut together) = (Tree::open(&base, old), Tree::open(&base, old));
+        let leaves: Vec<_> = (old..new).map(|index| leaf_hash(&entry(index))).collect();
+        for leaf in &leaves {
+            singly.append(*leaf).unwrap();
+        }
+        together.append_all(leaves).unwrap();
+        assert_eq!((together.size(), together.changes()), (new, singly.changes()), "from {old} to {new}");
+    }
+}

@@ -1,7 +1,6 @@
 //! Record files as nodes hold them until their block: read in one pass, with the body left as its text.
 //!
-//! A tree of a body takes some twenty allocations, which would have left the processor's caches when the block comes.
-//! It is cheaper to make it then.
+//! What is made of a body would have left the processor's caches when the block comes. It is cheaper to make it then.
 
 use std::ops::Range;
 
@@ -132,7 +131,12 @@ impl RawRecord {
     /// The body, read anew.
     pub fn body(&self) -> Object {
         // `parse` has found a canonical object there.
-        self.text.get(self.body.clone()).and_then(|body| serde_json::from_str(body).ok()).unwrap_or_default()
+        serde_json::from_str(self.body_text()).unwrap_or_default()
+    }
+
+    /// The body as it stands in the line: a canonical object.
+    pub fn body_text(&self) -> &str {
+        self.text.get(self.body.clone()).unwrap_or_default()
     }
 
     /// The signed line, with its line feed.
