@@ -3,12 +3,15 @@
 //! An entry of the log is the genesis line, a record file followed by its
 //! outcome line, or a seal line that closes a block.
 
+mod writer;
+
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use serde_json::Value;
 use thiserror::Error;
 
+pub use self::writer::{Fact, OutcomeWriter};
 use crate::{
     block::{Height, TreeHead},
     hash::Digest,
@@ -97,8 +100,8 @@ impl Outcome {
     pub fn to_line(&self) -> Result<Vec<u8>, JsonError> {
         let mut line = OutcomeWriter::default();
         for FindingLine { rule, clause, result, facts } in &self.findings {
-            let facts: BTreeMap<&str, &Value> = facts.iter().map(|(name, fact)| (name.as_str(), fact)).collect();
-            line.finding((rule, clause), *result, facts.into_iter())?;
+            let facts = BTreeMap::from_iter(facts.iter().map(|(name, fact)| (name.as_str(), Fact::Json(fact.clone()))));
+            line.finding((rule, &[clause]), *result, &Vec::from_iter(facts))?;
         }
         line.finish((self.height, self.time), self.number.as_deref(), &self.subjects)
     }
@@ -140,62 +143,6 @@ impl Outcome {
         let wrong = || EntryError::Field("subjects".into());
         let Subjects { subjects } = serde_json::from_slice(line).map_err(|_| wrong())?;
         subjects.iter().map(|subject| Subject::parse(subject).ok_or_else(wrong)).collect()
-    }
-}
-
-/// An outcome line in the making. Every validator writes one for every record, so no tree is built for it: the
-/// fields stand here in canonical order.
-pub struct OutcomeWriter(String);
-
-impl Default for OutcomeWriter {
-    fn default() -> Self {
-        let mut line = String::with_capacity(json::USUAL_BYTES);
-        line.push_str(r#"{"findings":["#);
-        Self(line)
-    }
-}
-
-impl OutcomeWriter {
-    /// Writes the next finding, whose facts come in the order of their names, each once.
-    pub fn finding<'a>(
-        &mut self,
-        (rule, clause): (&str, &str),
-        result: Finding,
-        facts: impl Iterator<Item = (&'a str, &'a Value)>,
-    ) -> Result<(), JsonError> {
-        let Self(line) = self;
-        line.push_str(if line.ends_with('[') { r#"{"clause":"# } else { r#",{"clause":"# });
-        json::write_text(clause, line)?;
-        line.push_str(r#","facts":"#);
-        json::write_members(facts, json::DEPTH_MAX - 3, line)?;
-        line.extend([r#","result":""#, result.as_str(), r#"","rule":"#]);
-        json::write_text(rule, line)?;
-        line.push('}');
-        Ok(())
-    }
-
-    /// Writes the rest; the line, with its line feed.
-    pub fn finish(
-        self,
-        (height, time): (Height, Moment),
-        number: Option<&str>,
-        subjects: &[Subject],
-    ) -> Result<Vec<u8>, JsonError> {
-        let Self(mut line) = self;
-        line.push_str(r#"],"height":"#);
-        json::write_value(&height.as_u64().into(), 0, &mut line)?;
-        line.push_str(r#","kind":"outcome""#);
-        if let Some(number) = number {
-            line.push_str(r#","number":"#);
-            json::write_text(number, &mut line)?;
-        }
-        line.push_str(r#","subjects":["#);
-        for (index, subject) in subjects.iter().enumerate() {
-            line.push_str(if index == 0 { "" } else { "," });
-            json::write_text(subject.as_str(), &mut line)?;
-        }
-        line.extend([r#"],"time":""#, &time.to_string(), r#"","v":1}"#, "\n"]);
-        Ok(line.into_bytes())
     }
 }
 

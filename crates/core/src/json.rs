@@ -124,35 +124,36 @@ fn write_array(items: &[Value], depth: usize, out: &mut String) -> Result<(), Js
 }
 
 pub(crate) fn write_object(object: &Object, depth: usize, out: &mut String) -> Result<(), JsonError> {
+    let depth = depth.checked_sub(1).ok_or(JsonError::Depth)?;
     let members = object.iter().map(|(key, value)| (key.as_str(), value));
+    let write = |value: &Value, out: &mut String| write_value(value, depth, out);
     // Another crate may have had maps keep the order in which they were filled.
     if object.keys().is_sorted() {
-        return write_members(members, depth, out);
+        return write_members(members, write, out);
     }
-    write_members(members.collect::<BTreeMap<_, _>>().into_iter(), depth, out)
+    write_members(members.collect::<BTreeMap<_, _>>().into_iter(), write, out)
 }
 
 /// Writes an object of members that come in the order of their keys.
 ///
 /// The keys are ASCII, so the order of bytes is the order of UTF-16 units.
-pub(crate) fn write_members<'a>(
-    members: impl Iterator<Item = (&'a str, &'a Value)>,
-    depth: usize,
+pub(crate) fn write_members<'a, T: 'a>(
+    members: impl Iterator<Item = (&'a str, &'a T)>,
+    write: impl Fn(&T, &mut String) -> Result<(), JsonError>,
     out: &mut String,
 ) -> Result<(), JsonError> {
-    let depth = depth.checked_sub(1).ok_or(JsonError::Depth)?;
     out.push('{');
     for (index, (key, value)) in members.enumerate() {
         if index > 0 {
             out.push(',');
         }
-        if key.is_empty() || !key.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'"' && byte != b'\\') {
+        if key.is_empty() || !key.bytes().all(|byte| byte != b' ' && is_plain_byte(byte)) {
             return Err(JsonError::Key);
         }
         out.push('"');
         out.push_str(key);
         out.push_str("\":");
-        write_value(value, depth, out)?;
+        write(value, out)?;
     }
     out.push('}');
     Ok(())
@@ -161,7 +162,24 @@ pub(crate) fn write_members<'a>(
 /// Whether a text is printable ASCII that needs no escape.
 fn is_plain(text: &str) -> bool {
     // Without an early end, so that many bytes are looked at in one step.
-    text.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~') & (byte != b'"') & (byte != b'\\'))
+    text.bytes().fold(true, |is_plain, byte| is_plain & is_plain_byte(byte))
+}
+
+const fn is_plain_byte(byte: u8) -> bool {
+    matches!(byte, b' '..=b'~') & (byte != b'"') & (byte != b'\\')
+}
+
+/// Writes the text that these make, one after the other.
+pub(crate) fn write_pieces(pieces: &[&str], out: &mut String) -> Result<(), JsonError> {
+    let before = out.len();
+    out.push('"');
+    out.extend(pieces.iter().copied());
+    if out.get(before.saturating_add(1)..).is_some_and(is_plain) {
+        out.push('"');
+        return Ok(());
+    }
+    out.truncate(before);
+    write_text(&pieces.concat(), out)
 }
 
 pub(crate) fn write_text(text: &str, out: &mut String) -> Result<(), JsonError> {

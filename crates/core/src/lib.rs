@@ -37,7 +37,7 @@ pub use self::{
     codec::CodecError,
     commitment::{CommitmentError, Disclosure, Salt},
     dossier::{About, Dossier, DossierError, EpochChange, FileName, ProvenEntry, ProvenSlot, Since},
-    entry::{EntryError, Finding, FindingLine, Outcome, RecordEntry, Seal},
+    entry::{EntryError, Fact, Finding, FindingLine, Outcome, RecordEntry, Seal},
     genesis::{Authority, Clock, Continuation, Genesis, GenesisValidator, Predecessor},
     hash::Digest,
     inclusion::InclusionProof,

@@ -6,15 +6,15 @@ use std::{
 };
 
 use plenary_core::{
-    Date, Digest, Finding, Heading, MemberKey, Moment, Name, Object, Outcome, RecordFile, Subject, SubjectKey,
+    Date, Digest, Fact, Finding, Heading, MemberKey, Moment, Name, Outcome, RecordFile, Subject, SubjectKey,
 };
 use serde::de::DeserializeOwned;
-use serde_json::Value;
 
 use crate::{
     act::{
+        body::Body,
         context::{Context, ReadEntry},
-        judgement::{Found, Judgement},
+        judgement::{Findings, Judgement, Named},
     },
     record::{Capacity, GroupRefusal, RecordRefusal, RecordType, Refusal, misstated},
     rules::{self, citation::Citations, rule::Rule},
@@ -22,13 +22,11 @@ use crate::{
     values::{Document, Edition, Label, Number, PACKAGE_MAX, Pid, document::manifest},
 };
 
+pub(crate) mod body;
 pub(crate) mod clock;
 pub mod context;
 pub(crate) mod definition;
 pub(crate) mod judgement;
-
-/// What few records have more of.
-const USUAL_FINDINGS: usize = 8;
 
 /// Finds a type of record by its word.
 ///
@@ -101,7 +99,7 @@ pub(crate) fn check_list<T: Ord>(
 
 pub(crate) struct Act<'a> {
     record: &'a Heading,
-    body: &'a Object,
+    body: &'a Body<'a>,
     id: Digest,
     record_type: RecordType,
     types: Types,
@@ -114,14 +112,14 @@ pub(crate) struct Act<'a> {
     /// What was read, with what the record has changed so far.
     known: BTreeMap<SubjectKey, Option<Arc<SubjectState>>>,
     changed: BTreeSet<Subject>,
-    findings: Vec<Found>,
+    findings: Findings,
     number: Option<String>,
 }
 
 /// A record, and the keys that sign it, as OpenSSH writes them.
 pub(crate) struct Signed<'a> {
     pub(crate) record: &'a Heading,
-    pub(crate) body: &'a Object,
+    pub(crate) body: &'a Body<'a>,
     pub(crate) id: Digest,
     pub(crate) keys: Vec<String>,
 }
@@ -153,15 +151,15 @@ impl<'a> Act<'a> {
             citations: if context.edition == Edition::One { Citations::First } else { Citations::Ledger },
             known: BTreeMap::new(),
             changed: BTreeSet::new(),
-            findings: Vec::with_capacity(USUAL_FINDINGS),
+            findings: Findings::new(),
             number: None,
         })
     }
 
     /// What the record does, once every rule has been asked.
     pub(crate) fn finish(self) -> Judgement {
-        let Self { number, findings, changed, known, .. } = self;
-        Judgement { number, findings, subjects: changed.into_iter().collect(), states: known }
+        let Self { number, findings, citations, changed, known, .. } = self;
+        Judgement { number, findings, citations, subjects: changed.into_iter().collect(), states: known }
     }
 
     pub(crate) const fn record(&self) -> &'a Heading {
@@ -190,15 +188,19 @@ impl<'a> Act<'a> {
         edition <= self.context.edition
     }
 
-    /// The body as the struct of its type. Always out of the tree: read straight from its text, the library would also
-    /// take a list for the fields of a variant, which the rules refuse.
+    /// The body as the struct of its type.
     pub(crate) fn body<T: DeserializeOwned>(&self) -> Result<T, Stop> {
-        Ok(self.record_type.read(self.body)?)
+        Ok(self.record_type.read(self.body.tree())?)
+    }
+
+    /// The same for a type that comes in thousands, which is worth a second reader in the program.
+    pub(crate) fn common_body<T: DeserializeOwned>(&self) -> Result<T, Stop> {
+        self.body.read_text().map_or_else(|| self.body(), Ok)
     }
 
     /// A field of the body, if it is text.
     pub(crate) fn field(&self, name: &str) -> Option<&'a str> {
-        self.body.get(name)?.as_str()
+        self.body.field(name)
     }
 
     pub(crate) fn signatories(&self) -> &[Signatory] {
@@ -477,19 +479,13 @@ impl<'a> Act<'a> {
         self.number = Some(number.to_owned());
     }
 
-    pub(crate) fn find<const N: usize>(
-        &mut self,
-        rule: &'static Rule,
-        result: Finding,
-        facts: [(&'static str, Value); N],
-    ) {
-        self.findings.push(Found::new((rule, self.citations.cite(rule).0), result, facts));
+    pub(crate) fn find<const N: usize>(&mut self, rule: &'static Rule, result: Finding, facts: [Named; N]) {
+        self.findings.push(rule, result);
+        facts.into_iter().for_each(|fact| self.findings.add(fact));
     }
 
     /// Adds a fact to the last finding.
-    pub(crate) fn add_fact(&mut self, name: &'static str, fact: Value) {
-        if let Some(found) = self.findings.last_mut() {
-            found.add(name, fact);
-        }
+    pub(crate) fn add_fact(&mut self, name: &'static str, fact: Fact) {
+        self.findings.add((name, fact));
     }
 }

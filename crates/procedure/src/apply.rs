@@ -8,6 +8,7 @@ use thiserror::Error;
 use crate::{
     act::{
         Act, Signed, Source, Stop,
+        body::Body,
         context::{Applied, Context, ReadEntry},
         definition::Apply,
         judgement::Judgement,
@@ -100,7 +101,7 @@ pub(crate) fn apply_in_block<V: View>(
     view: &V,
 ) -> Result<Judgement, ApplyError<V::Error>> {
     let keys = file.signatures().iter().map(|signature| signature.key().to_string()).collect();
-    apply_signed(Signed { record: file.heading(), body: &file.body(), id: file.id(), keys }, context, view)
+    apply_signed(Signed { record: file.heading(), body: &Body::of(file), id: file.id(), keys }, context, view)
 }
 
 pub(crate) fn apply_signed<V: View>(
@@ -126,7 +127,7 @@ fn run<'a>(signed: Signed<'a>, context: &'a Context, source: &'a mut (dyn Source
     check_times(record, context)?;
     let definition = types::find(&record.record_type)
         .filter(|definition| definition.record_type.about().since <= context.edition)
-        .or_else(|| continuation::definition(&record.record_type, signed.body, context))
+        .or_else(|| continuation::definition(&record.record_type, signed.body.tree(), context))
         .ok_or_else(|| Stop::from(RecordRefusal::UnknownType(record.record_type.clone())))?;
     let mut act = Act::new(signed, (definition.record_type, types::type_of), context, source)?;
     enter_group(&mut act)?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use plenary_core::{Digest, Finding, Moment, Name};
+use plenary_core::{Digest, Finding, Moment, Name, Subject};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -133,7 +133,7 @@ pub enum Content {
 
 /// Rules R31, R38, R51 to R54.
 pub(crate) fn submit(act: &mut Act<'_>) -> Result<(), Stop> {
-    let body: ContributionSubmit = act.body()?;
+    let body: ContributionSubmit = act.common_body()?;
     let manifest = package(&body.documents)?;
     let received = body.received.map(|received| received.0);
     let arrival = Arrival::of(act, received)?;
@@ -155,7 +155,7 @@ pub(crate) fn submit(act: &mut Act<'_>) -> Result<(), Stop> {
     let (date, is_on_time) = lateness::find_deadlines(act, &arrival, &meeting, &[])?;
     find_form(act, &body)?;
     let merged = merger::check(act, &body.merges, author.as_ref())?;
-    let mut register = register(act)?;
+    let (registered, mut register) = register(act)?;
     let number = match &body.reservation {
         Some(number) => {
             reservation::take_up(act, &number.0, author.as_ref(), &body.meeting)?;
@@ -166,7 +166,7 @@ pub(crate) fn submit(act: &mut Act<'_>) -> Result<(), Stop> {
     };
     merger::put(act, &body.merges, merged, &number)?;
     count(act, &mut register, &body.sources);
-    act.put(act.subject(REGISTER)?, register);
+    act.put(registered, register);
     let subject = act.contribution_subject(&number)?;
     let word = Word::of(act);
     act.put(
@@ -259,20 +259,22 @@ pub(crate) fn find_language(act: &mut Act<'_>, language: &Text<Title>) -> Result
     act.find(
         &rules::R52,
         result,
-        [("language", language.to_string().into()), ("working_language", working_language.to_string().into())],
+        [("language", language.0.as_str().into()), ("working_language", working_language.0.as_str().into())],
     );
     Ok(())
 }
 
-fn register(act: &mut Act<'_>) -> Result<ContributionRegister, Stop> {
-    Ok(act.load(&act.subject(REGISTER)?)?.unwrap_or_default())
+fn register(act: &mut Act<'_>) -> Result<(Subject, ContributionRegister), Stop> {
+    let subject = act.subject(REGISTER)?;
+    let register = act.load(&subject)?.unwrap_or_default();
+    Ok((subject, register))
 }
 
 /// The next number, for one that is reserved.
 pub(crate) fn next_number(act: &mut Act<'_>) -> Result<Number, Stop> {
-    let mut register = register(act)?;
+    let (subject, mut register) = register(act)?;
     let number = give_number(act, &mut register)?;
-    act.put(act.subject(REGISTER)?, register);
+    act.put(subject, register);
     Ok(number)
 }
 

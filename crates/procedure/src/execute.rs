@@ -225,7 +225,7 @@ pub struct Delta {
     /// New and changed slots.
     pub slots: BTreeMap<Subject, Slot>,
     /// New and changed states.
-    pub states: BTreeMap<Subject, SubjectState>,
+    pub states: BTreeMap<Subject, Arc<SubjectState>>,
     /// The records taken, by id, and the indexes of their entries.
     pub records: BTreeMap<Digest, u64>,
 }

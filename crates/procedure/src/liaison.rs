@@ -282,7 +282,7 @@ pub(crate) fn close(act: &mut Act<'_>) -> Result<(), Stop> {
             let day = clock::date(&zone, judged.moment)?;
             find_done(act, &number, &liaison, day)?;
             if liaison.reply_by.is_some() {
-                act.add_fact("clock", judged.word.into());
+                act.add_fact("clock", judged.word);
             }
         } else {
             forget(act, &number)?;

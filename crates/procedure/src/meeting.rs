@@ -3,10 +3,9 @@
 use plenary_core::{Date, Finding};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::{
-    act::{Act, Stop, clock, definition::record_types},
+    act::{Act, Stop, clock, definition::record_types, judgement::Named},
     record::{Capacity, GroupRefusal, MeetingRefusal, RecordRefusal, Refusal},
     rules::{self, rule::Rule},
     state::{Meeting, MeetingKind, Participation, Start, WaiverReason, correction::granting},
@@ -101,7 +100,7 @@ pub struct MeetingStep {
 }
 
 /// A fact about days: before the start, or after it, since facts are not negative.
-pub(crate) fn days_fact(days: i64) -> (&'static str, Value) {
+pub(crate) fn days_fact(days: i64) -> Named {
     (if days < 0 { "days_after" } else { "days_before" }, days.unsigned_abs().into())
 }
 
@@ -205,7 +204,7 @@ pub(crate) fn find_notice(act: &mut Act<'_>, meeting: &Meeting) -> Result<(), St
         (&rules::R30, days, needed),
         [
             ("announced", announced.to_string().into()),
-            ("clock", judged.word.into()),
+            ("clock", judged.word),
             days_fact(days),
             ("days_needed", needed.into()),
             ("starts", meeting.starts.date.to_string().into()),
@@ -238,7 +237,7 @@ fn find_days<const N: usize>(
     act: &mut Act<'_>,
     meeting: &Meeting,
     (rule, days, needed): (&'static Rule, i64, u32),
-    facts: [(&'static str, Value); N],
+    facts: [Named; N],
 ) {
     if i64::from(needed) <= days {
         act.find(rule, Finding::Met, facts);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use plenary_core::{Digest, Heading, MemberKey, Moment, Record, Signer, Subject};
 
 use crate::{
-    act::{Signed, context::Applied, judgement::Judgement},
+    act::{Signed, body::Body, context::Applied, judgement::Judgement},
     apply::{ApplyError, View, apply_signed},
     execute::{ExecuteError, Head, Ledger},
     record::{Capacity, Refusal},
@@ -41,7 +41,7 @@ pub fn preview<V: View>(
             None => key_in_force(view, record, signer, (time, &keys)).map_err(ExecuteError::Base)?.unwrap_or_default(),
         });
     }
-    let signed = Signed { record: &Heading::of(record), body: &record.body, id, keys };
+    let signed = Signed { record: &Heading::of(record), body: &Body::Unsigned(&record.body), id, keys };
     match apply_signed(signed, &context, view).map(Judgement::into_applied) {
         Ok(applied) => Ok(Ok(applied)),
         Err(ApplyError::Refused(refusal)) => Ok(Err(*refusal)),

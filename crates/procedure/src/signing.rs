@@ -37,12 +37,12 @@ fn check_set(act: &Act<'_>) -> Result<(), Refusal> {
     let found = capacities(act);
     let serves = |needed: &Capacity| found.iter().any(|capacity| capacity.serves_as(*needed));
     let is_asked = |signing: Signing, capacity: Capacity| signing.iter().any(|needed| capacity.serves_as(*needed));
-    let sets: Vec<Signing> = record_type.signing_in(act.context().edition).collect();
-    let complete: Vec<Signing> = sets.iter().copied().filter(|signing| signing.iter().all(serves)).collect();
-    if complete.iter().any(|signing| signing.len() == found.len()) {
+    let sets = || record_type.signing_in(act.context().edition);
+    let complete = || sets().filter(|signing| signing.iter().all(serves));
+    if complete().any(|signing| signing.len() == found.len()) {
         return Ok(());
     }
-    if let Some(signing) = complete.first() {
+    if let Some(signing) = complete().next() {
         let is_surplus = |(at, capacity): &(usize, &Capacity)| {
             !is_asked(signing, **capacity) || found.iter().take(*at).any(|other| serve_alike(*other, **capacity))
         };
@@ -50,9 +50,9 @@ fn check_set(act: &Act<'_>) -> Result<(), Refusal> {
         return Err(RecordRefusal::SignerSurplus { record_type, surplus }.into());
     }
     // The set that is nearest to what was signed tells best what is missing; of several, the first.
-    let nearest = sets.iter().rev().max_by_key(|signing| {
+    let nearest = sets().min_by_key(|signing| {
         let present = signing.iter().filter(|needed| serves(needed)).count();
-        (present, std::cmp::Reverse(signing.len()))
+        (std::cmp::Reverse(present), signing.len())
     });
     let needed = nearest.and_then(|signing| signing.iter().copied().find(|needed| !serves(needed)));
     Err(RecordRefusal::SignerMissing { record_type, needed: needed.unwrap_or(Capacity::Secretariat) }.into())

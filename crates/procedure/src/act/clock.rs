@@ -1,7 +1,7 @@
 //! Which moment a deadline is judged by: ledger time, a signature within the
 //! grace, or the receipt that the secretariat attests.
 
-use plenary_core::{Date, Finding, Moment};
+use plenary_core::{Date, Fact, Finding, Moment};
 
 use crate::{
     act::{Act, Stop},
@@ -11,10 +11,10 @@ use crate::{
 };
 
 /// A moment to judge by, and on whose word.
-#[derive(Clone, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Judged {
     pub(crate) moment: Moment,
-    pub(crate) word: String,
+    pub(crate) word: Fact,
 }
 
 /// How a submission came in.
@@ -53,7 +53,7 @@ impl Arrival {
                 let end = deadline.instant.0.plus_ms(1_000).plus_ms(act.context().grace_ms);
                 let is_grace = !deadline.is_met(time) && deadline.is_met(signed) && time < end;
                 Ok(if is_grace {
-                    Judged { moment: signed, word: "signature, within the grace".to_owned() }
+                    Judged { moment: signed, word: "signature, within the grace".into() }
                 } else {
                     ledger(time)
                 })
@@ -64,7 +64,7 @@ impl Arrival {
 
 /// Ledger time, to judge by where nobody attests another.
 pub(crate) fn ledger(time: Moment) -> Judged {
-    Judged { moment: time, word: "ledger time".to_owned() }
+    Judged { moment: time, word: "ledger time".into() }
 }
 
 /// What the secretariat attests counts if it is entered within the stated days; else ledger time does.
@@ -75,7 +75,7 @@ pub(crate) fn attested(act: &mut Act<'_>, zone: &Zone, moment: Moment) -> Result
 
 fn on_its_word(act: &Act<'_>, moment: Moment) -> Judged {
     let who = act.signed_as(Capacity::Secretariat).map(|signatory| signatory.who.to_string());
-    Judged { moment, word: format!("attested by {}", who.unwrap_or_default()) }
+    Judged { moment, word: format!("attested by {}", who.unwrap_or_default()).into() }
 }
 
 /// The days that the secretariat has taken since `moment`: its working days, wherever the meeting is, from edition 2 on.

@@ -85,7 +85,7 @@ pub(crate) fn find_lapse(
     if !is_on_time {
         return Err(MeetingRefusal::ReservationLapsed { lapses, time: judged.moment }.into());
     }
-    act.find(&rules::R50, Finding::Met, [("clock", judged.word.into()), ("lapses", lapses.to_string().into())]);
+    act.find(&rules::R50, Finding::Met, [("clock", judged.word), ("lapses", lapses.to_string().into())]);
     act.find(&rules::R54, Finding::Met, [("number", number.to_string().into())]);
     act.give_number(number.as_str());
     Ok(())

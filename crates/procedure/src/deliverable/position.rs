@@ -1,6 +1,6 @@
 //! Positions in a call: what a participant or an organisation thinks of a text.
 
-use plenary_core::{Finding, Moment, Name, Subject};
+use plenary_core::{Fact, Finding, Moment, Name, Subject};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -37,7 +37,7 @@ pub struct Position {
 
 /// Rules R105, R114, R116 and R117.
 pub(crate) fn state(act: &mut Act<'_>) -> Result<(), Stop> {
-    let body: Position = act.body()?;
+    let body: Position = act.common_body()?;
     let is_reservation = body.value == PositionValue::Reservation;
     if is_reservation != body.text.is_some() {
         return Err(misstated("text", "is the text of a reservation, and of nothing else"));
@@ -97,7 +97,7 @@ fn check_not_objecting(act: &mut Act<'_>, deliverable: &Deliverable, who: &Name)
 pub(crate) fn replace(act: &mut Act<'_>, call: &mut Call, who: &Name, objection: &Number) -> Result<(), Stop> {
     let subject = act.subject(&format!("call/{}/position/{who}", call.number))?;
     if let Some(before) = act.load::<PositionState>(&subject)? {
-        act.find(&rules::R117, Finding::Met, [("replaces", serde_json::json!(before.value))]);
+        act.find(&rules::R117, Finding::Met, [("replaces", Fact::Json(serde_json::json!(before.value)))]);
         notes::change(act, call, who, [Some(&before), None])?;
         act.put(subject, Replaced { by: Text(objection.clone()) });
     }

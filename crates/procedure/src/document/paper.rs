@@ -228,7 +228,7 @@ fn find_availability(
         result,
         [
             ("available", available.to_string().into()),
-            ("clock", judged.word.into()),
+            ("clock", judged.word),
             meeting::days_fact(days),
             ("days_needed", needed.map_or_else(|| "none".into(), Into::into)),
             ("submitted_by", capacity.as_str().into()),

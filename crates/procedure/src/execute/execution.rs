@@ -7,8 +7,7 @@ use std::{
 };
 
 use plenary_core::{
-    Chain, Digest, EntryError, JsonError, Name, RecordEntry, Seal, Subject, SubjectKey, Tree, TreeError,
-    VerifiedRecord, merkle,
+    Chain, Digest, Name, RecordEntry, Seal, Subject, SubjectKey, Tree, TreeError, VerifiedRecord, merkle,
 };
 
 use super::{Base, Delta, ExecuteError, Head, LogNodes, Slot, SlotNodes};
@@ -27,7 +26,8 @@ pub(super) struct Execution<'a, B: Base> {
     base: &'a B,
     first: u64,
     entries: Vec<Vec<u8>>,
-    log: Tree<LogNodes<'a, B>>,
+    /// Their hashes.
+    leaves: Vec<Digest>,
     /// Subjects that have a slot, those that the block gives one among them.
     slots_given: u64,
     /// The subjects that were read or changed: records of one block mostly read the same.
@@ -102,7 +102,7 @@ impl<'a, B: Base> Execution<'a, B> {
             base,
             first: head.log.size,
             entries: Vec::new(),
-            log: Tree::open(LogNodes(base), head.log.size),
+            leaves: Vec::new(),
             slots_given: head.slots.size,
             known: RefCell::default(),
             read_entries: RefCell::default(),
@@ -140,7 +140,7 @@ impl<'a, B: Base> Execution<'a, B> {
             Ok(judged) => judged,
             Err(refusal) => return Ok(Err(refusal)),
         };
-        self.records.insert(record.raw().id(), self.log.size());
+        self.records.insert(record.raw().id(), self.first.saturating_add(self.count()));
         self.append(entry, judgement.changes())?;
         Ok(Ok(()))
     }
@@ -166,13 +166,14 @@ impl<'a, B: Base> Execution<'a, B> {
         {
             return Ok(Err(RecordRefusal::Full(subject.clone()).into()));
         }
-        let entry = judgement.outcome(context).map_err(|_: JsonError| ()).and_then(|line| {
-            RecordEntry { file: record.raw().bytes(), outcome: &line }.join().map_err(|_: EntryError| ())
-        });
-        Ok(match entry {
-            Ok(entry) => Ok(Judged { entry, judgement }),
-            Err(()) => Err(RecordRefusal::EntryTooLong.into()),
-        })
+        let (file, outcome) = (record.raw().bytes(), judgement.outcome(context).ok());
+        let entry = outcome.and_then(|outcome| RecordEntry { file, outcome: &outcome }.join().ok());
+        Ok(entry.map(|entry| Judged { entry, judgement }).ok_or_else(|| RecordRefusal::EntryTooLong.into()))
+    }
+
+    /// How many entries the block has so far.
+    fn count(&self) -> u64 {
+        u64::try_from(self.entries.len()).unwrap_or(u64::MAX)
     }
 
     /// Whether `subject` is in this state already, as it is where a record only joins its chain.
@@ -187,7 +188,7 @@ impl<'a, B: Base> Execution<'a, B> {
         changes: impl IntoIterator<Item = (&'s Subject, &'s Arc<SubjectState>)>,
     ) -> Result<(), ExecuteError<B::Error>> {
         let leaf = merkle::leaf_hash(&entry);
-        self.log.append(leaf).map_err(unsound)?;
+        self.leaves.push(leaf);
         self.entries.push(entry);
         for (subject, state) in changes {
             let known = self.known.get_mut().entry(SubjectKey::of(subject));
@@ -214,14 +215,16 @@ impl<'a, B: Base> Execution<'a, B> {
         let mut tree = Tree::open(SlotNodes(self.base), size);
         let mut slots = Vec::from_iter(changed);
         slots.sort_unstable_by_key(|(_, slot)| slot.index);
+        let mut new = Vec::with_capacity(slots.len());
         for (subject, slot) in slots {
             let leaf = merkle::leaf_hash(&slot.chain.slot_leaf(subject));
             if slot.index < size {
                 tree.update(slot.index, leaf).map_err(unsound)?;
             } else {
-                tree.append(leaf).map_err(unsound)?;
+                new.push(leaf);
             }
         }
+        tree.append_all(new).map_err(unsound)?;
         Ok(tree)
     }
 
@@ -243,22 +246,24 @@ impl<'a, B: Base> Execution<'a, B> {
             epoch: at.epoch,
             policy: at.policy,
             first: self.first,
-            count: self.log.size().saturating_sub(self.first),
+            count: self.count(),
             prev: at.seal,
             slots,
         };
         let entry = seal.to_line().map_err(|_| ExecuteError::Unsound("a number has left its range"))?;
         let seal = merkle::leaf_hash(&entry);
         self.append(entry, [])?;
-        let log = self.log.head().map_err(unsound)?;
+        let mut log_tree = Tree::open(LogNodes(self.base), self.first);
+        log_tree.append_all(self.leaves).map_err(unsound)?;
+        let log = log_tree.head().map_err(unsound)?;
         Ok(Delta {
             head: Head { log, slots, seal, ..at },
             first: self.first,
             entries: self.entries,
-            log_nodes: self.log.into_changes(),
+            log_nodes: log_tree.into_changes(),
             slot_nodes,
             slots: changed_slots,
-            states: changed.into_iter().map(|(subject, _, state)| (subject, Arc::unwrap_or_clone(state))).collect(),
+            states: changed.into_iter().map(|(subject, _, state)| (subject, state)).collect(),
             records: self.records,
         })
     }

@@ -1,6 +1,6 @@
 //! A ledger in memory: what history is replayed on, outside a node.
 
-use std::{collections::BTreeMap, convert::Infallible};
+use std::{collections::BTreeMap, convert::Infallible, sync::Arc};
 
 use plenary_core::{Digest, Nodes, Subject, TreeNodes as _};
 
@@ -52,7 +52,7 @@ impl Memory {
         self.log_nodes.extend(delta.log_nodes);
         self.slot_nodes.extend(delta.slot_nodes);
         self.slots.extend(delta.slots);
-        self.states.extend(delta.states);
+        self.states.extend(delta.states.into_iter().map(|(subject, state)| (subject, Arc::unwrap_or_clone(state))));
         self.records.extend(delta.records);
     }
 }

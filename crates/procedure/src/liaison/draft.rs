@@ -207,7 +207,7 @@ pub(crate) fn send(act: &mut Act<'_>) -> Result<(), Stop> {
     let zone = act.group()?.zone.clone();
     let judged = clock::done(act, &zone)?;
     let day = clock::date(&zone, judged.moment)?;
-    act.find(&rules::R81, Finding::Met, [("sent", day.to_string().into()), ("clock", judged.word.into())]);
+    act.find(&rules::R81, Finding::Met, [("sent", day.to_string().into()), ("clock", judged.word)]);
     liaison.standing = LiaisonStanding::Open;
     liaison.day = Some(Text(day));
     let (reply_by, reply_to) = (liaison.reply_by, liaison.reply_to.clone());

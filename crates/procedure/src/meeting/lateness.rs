@@ -1,6 +1,6 @@
 //! When a contribution came: the deadlines that it is judged by, and what becomes of a late one.
 
-use plenary_core::{Date, Finding};
+use plenary_core::{Date, Fact, Finding};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -81,11 +81,11 @@ pub(crate) fn find_deadlines(
     let is_met = meeting.contributions.is_met(moment);
     let waiver = granting(&grants, &rules::R51, days).filter(|_| !is_met);
     let notice = [
-        ("received", date.to_string().into()),
-        ("clock", judged.word.into()),
+        ("received", date.into()),
+        ("clock", judged.word),
         meeting::days_fact(days),
-        ("deadline", meeting.contributions.to_string().into()),
-        ("notice", meeting.notice.to_string().into()),
+        ("deadline", Fact::shown(&meeting.contributions)),
+        ("notice", meeting.notice.0.into()),
     ];
     let is_on_time = is_met || waiver.is_some();
 
@@ -107,10 +107,10 @@ pub(crate) fn find_deadlines(
         &rules::R31,
         terms,
         [
-            ("received", by_terms_date.to_string().into()),
+            ("received", by_terms_date.into()),
             meeting::days_fact(by_terms_days),
             ("days_needed", needed.into()),
-            ("starts", meeting.starts.date.to_string().into()),
+            ("starts", meeting.starts.date.0.into()),
         ],
     );
     if terms == Finding::Waived {

@@ -44,11 +44,7 @@ pub(crate) fn find_lifetime(act: &mut Act<'_>, day: Date) -> Result<(), Stop> {
     } else {
         Finding::Broken
     };
-    act.find(
-        &rules::R07,
-        result,
-        [("day", day.to_string().into()), ("lifetime_ends", lifetime.ends.to_string().into())],
-    );
+    act.find(&rules::R07, result, [("day", day.into()), ("lifetime_ends", lifetime.ends.0.into())]);
     if result != Finding::Met {
         let beyond = day.days_since(lifetime.last()).max(0).unsigned_abs();
         act.add_fact("days_beyond", beyond.into());

@@ -1,6 +1,6 @@
 //! Plans of meetings: the group's own, and the parent group's, by which what is sent to it is due.
 
-use plenary_core::{Date, Finding};
+use plenary_core::{Date, Fact, Finding};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -125,7 +125,7 @@ impl Addressed {
         &self,
         act: &mut Act<'_>,
         (rule, needed): (&'static Rule, u32),
-        (sent, clock): (Date, String),
+        (sent, clock): (Date, Fact),
         if_short: Finding,
     ) {
         let days = self.starts.days_since(sent);
@@ -136,7 +136,7 @@ impl Addressed {
         };
         let facts = [
             ("sent", sent.to_string().into()),
-            ("clock", clock.into()),
+            ("clock", clock),
             meeting::days_fact(days),
             ("days_needed", needed.into()),
             ("parent_starts", self.starts.to_string().into()),

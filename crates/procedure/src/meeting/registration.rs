@@ -213,7 +213,7 @@ fn find_registration(act: &mut Act<'_>, arrival: &Arrival, meeting: &Meeting) ->
         result,
         [
             ("registered", date.to_string().into()),
-            ("clock", judged.word.into()),
+            ("clock", judged.word),
             meeting::days_fact(meeting.days_before(date)),
             ("days_needed", needed.into()),
             ("deadline", deadline.to_string().into()),

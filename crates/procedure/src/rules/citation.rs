@@ -31,27 +31,33 @@ pub enum Citations {
 impl Citations {
     /// What is cited for a rule, and how that bears on the group.
     pub fn cite(&self, rule: &Rule) -> (String, Source) {
+        let (pieces, source) = self.pieces(rule);
+        (pieces.concat(), source)
+    }
+
+    /// The same in pieces.
+    pub(crate) fn pieces(&self, rule: &Rule) -> ([&str; 4], Source) {
         let own = match self {
             Self::First => return first(rule),
             Self::Ledger => None,
             Self::Terms { title, edition, clauses } => {
                 let clause = clauses.get(rule.id).or_else(|| rule.is_stated.then_some(title));
-                clause.map(|clause| [clause.0.as_str(), " (", edition.0.as_str(), ")"].concat())
+                clause.map(|clause| [clause.0.as_str(), " (", edition.0.as_str(), ")"])
             }
         };
         match (own, rule.source) {
             (Some(own), _) => (own, Source::Binding),
             // Nobody has said that the group's terms ask for it.
-            (None, Source::Binding) => (rules::L01.cite(), Source::Ledger),
-            (None, source) => (rule.cite(), source),
+            (None, Source::Binding) => (rules::L01.pieces(), Source::Ledger),
+            (None, source) => (rule.pieces(), source),
         }
     }
 }
 
-fn first(rule: &Rule) -> (String, Source) {
+fn first(rule: &Rule) -> ([&'static str; 4], Source) {
     match rule.first {
-        Some(first) if first.ends_with("by analogy") => (first.to_owned(), Source::Analogy),
-        Some(first) => (first.to_owned(), Source::Binding),
-        None => (rule.cite(), rule.source),
+        Some(first) if first.ends_with("by analogy") => ([first, "", "", ""], Source::Analogy),
+        Some(first) => ([first, "", "", ""], Source::Binding),
+        None => (rule.pieces(), rule.source),
     }
 }

@@ -69,11 +69,16 @@ pub struct Rule {
 impl Rule {
     /// The clause with its edition, such as `ToR 2.10 (2017)`.
     pub fn cite(&self) -> String {
-        let by_analogy = match self.source {
-            Source::Analogy => ", by analogy",
-            Source::Binding | Source::Ledger => "",
+        self.pieces().concat()
+    }
+
+    /// The same in pieces.
+    pub(crate) const fn pieces(&self) -> [&'static str; 4] {
+        let end = match self.source {
+            Source::Analogy => "), by analogy",
+            Source::Binding | Source::Ledger => ")",
         };
-        [self.clause, " (", self.edition, ")", by_analogy].concat()
+        [self.clause, " (", self.edition, end]
     }
 
     /// The rule with this id.

@@ -1,5 +1,7 @@
 //! Documents: named by their digest, so that their bytes can be kept elsewhere and erased.
 
+use std::fmt::Write as _;
+
 use plenary_core::{Digest, Object};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -26,15 +28,20 @@ pub struct Document {
 /// The most documents of one package.
 pub const PACKAGE_MAX: usize = 64;
 
+/// What the manifest of one document fits into.
+const USUAL_MANIFEST_BYTES: usize = 256;
+
 /// The digest of a package of documents, in their order.
 ///
 /// A deliverable may be several files; what is called and agreed on is all of
 /// them. The bytes that are hashed are a domain line, then for each document
 /// its digest, size and media type, a line each.
 pub fn manifest(documents: &[Document]) -> Digest {
-    let mut text = "plenary/manifest/v1\n".to_owned();
-    for document in documents {
-        text.push_str(&format!("{}\n{}\n{}\n", document.digest, document.bytes, document.media_type));
+    let mut text = String::with_capacity(USUAL_MANIFEST_BYTES);
+    text.push_str("plenary/manifest/v1\n");
+    for Document { digest, bytes, media_type, .. } in documents {
+        // A string takes whatever is written to it.
+        writeln!(text, "{digest}\n{bytes}\n{media_type}").ok();
     }
     Digest::of(text.as_bytes())
 }

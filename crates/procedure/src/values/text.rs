@@ -250,7 +250,9 @@ impl Pid {
 
     /// Reads 32 lower-case hexadecimal digits.
     pub fn parse(text: &str) -> Option<Self> {
-        let is_pid = text.len() == Self::DIGITS && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+        let digits: &[u8; Self::DIGITS] = text.as_bytes().try_into().ok()?;
+        let is_pid =
+            digits.iter().fold(true, |all, digit| all & (digit.is_ascii_digit() | matches!(digit, b'a'..=b'f')));
         Name::parse(text).filter(|_| is_pid).map(Self)
     }
 

@@ -70,7 +70,11 @@ fn close(ledger: &Ledger, memory: &mut Memory, block: &str, waiting: &[VerifiedR
         }
     }
     assert_eq!(execute(ledger, memory, &block, &taken).unwrap(), delta);
-    said.push(format!("{} states {}\n", delta.head.block, stored(delta.states.iter())));
+    said.push(format!(
+        "{} states {}\n",
+        delta.head.block,
+        stored(delta.states.iter().map(|(subject, state)| (subject, &**state)))
+    ));
     memory.take(delta);
     said
 }

@@ -48,7 +48,7 @@ fn a_ledger_is_the_same_after_a_restart() {
     let (_, last) = committed.iter().rfind(|(_, delta)| !delta.slots.is_empty()).unwrap();
     for (name, slot) in &last.slots {
         assert_eq!(view.slot(name), Ok(Some(*slot)));
-        assert_eq!(view.state(name).unwrap().as_ref(), last.states.get(name));
+        assert_eq!(view.state(name).unwrap().as_ref(), last.states.get(name).map(AsRef::as_ref));
     }
     assert_eq!(view.block(Height::GENESIS), Ok(None));
     assert_eq!(view.block(head.height.next().unwrap()), Ok(None));

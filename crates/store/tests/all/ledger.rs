@@ -132,7 +132,7 @@ pub(crate) fn next(view: &View<'_>, ledger: &Ledger, plan: Plan<'_>) -> (Block, 
     log.append(seal).unwrap();
     let head = Head { height, time, log: log.head().unwrap(), slots: slots_head, seal, ..parent };
     let block = block(ledger, &parent, &head, files);
-    let states = slots.keys().map(|subject| (subject.clone(), a_state(ledger))).collect();
+    let states = slots.keys().map(|subject| (subject.clone(), a_state(ledger).into())).collect();
     let delta = Delta {
         head: Head { block: block.id(), ..head },
         first: parent.log.size,
@@ -165,7 +165,7 @@ fn block(ledger: &Ledger, parent: &Head, head: &Head, records: Vec<Vec<u8>>) -> 
 
 /// Any state; the store does not look into it.
 fn a_state(ledger: &Ledger) -> SubjectState {
-    execute::genesis(ledger).unwrap().states.into_values().next().unwrap()
+    execute::genesis(ledger).unwrap().states.into_values().next().unwrap().as_ref().clone()
 }
 
 /// The head of the first `size` leaves of a tree in memory.
