@@ -3,8 +3,9 @@
 //! The delta was executed from the same ledger, and a quorum has voted on its
 //! roots. It is checked again all the same, from its bytes: what is damaged in
 //! memory between execution and here must not reach the disk.
+#![expect(clippy::disallowed_types, reason = "the table is looked into, and never walked")]
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use plenary_core::{
     Block, Digest, Height, NodeId, Nodes, Outcome, RecordEntry, TreeHead, TreeNodes, merkle, record::id_of,
@@ -23,6 +24,9 @@ use crate::{
 
 /// What does not fit, or the changes to make.
 type Checked<T> = Result<T, &'static str>;
+
+/// The indexes of the new entries, by subject.
+type Touched<'a> = HashMap<&'a str, Vec<u64>>;
 
 /// What founds a ledger in an empty database.
 pub(crate) fn genesis<'a>(reader: &Reader<'_>, ledger: &Ledger, delta: &'a Delta) -> Result<Vec<Change<'a>>, Error> {
@@ -113,29 +117,22 @@ fn check_sizes(delta: &Delta, head: &Head) -> Checked<()> {
 
 /// What a delta changes beside the trees, whichever block it is of.
 fn contents(delta: &Delta) -> Checked<Vec<Change<'_>>> {
-    for (index, entry) in (delta.first..).zip(&delta.entries) {
-        if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&merkle::leaf_hash(entry)) {
-            return Err("an entry is not the leaf of the log that it should be");
-        }
-    }
+    let touched = read_entries(delta)?;
     let mut changes = packs::append(delta.first, &delta.entries);
-    let is_listed = |(index, entry): (u64, &Vec<u8>)| delta.records.get(&id_of(entry)) == Some(&index);
-    if record_entries(delta).count() != delta.records.len() || !record_entries(delta).all(is_listed) {
-        return Err("its records are not those of the new entries");
-    }
+    changes.reserve(delta.records.len().saturating_add(delta.slots.len().saturating_mul(2)));
     for (id, index) in &delta.records {
         changes.push(Change::new(Key::record(id), index.to_be_bytes().to_vec()));
     }
-    subjects(delta, &mut changes)?;
+    subjects(delta, touched, &mut changes)?;
     changes.push(Change::new(Key::head(), value::write_head(&delta.head).ok_or("its head cannot be encoded")?));
     Ok(changes)
 }
 
 /// The slots, chains and states of the subjects that the new entries are about.
-fn subjects(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
+fn subjects(delta: &Delta, mut touched: Touched<'_>, changes: &mut Vec<Change<'_>>) -> Checked<()> {
     const LENGTH: &str = "a chain is not as long as its entries are many";
     const STATES: &str = "its states are not those of its slots' subjects";
-    let (mut touched, mut begun) = (touched(delta)?, BTreeMap::new());
+    let mut begun = Vec::new();
     let mut states = delta.states.iter();
     for (subject, slot) in &delta.slots {
         let leaf = delta.slot_nodes.get(&NodeId { level: 0, index: slot.index });
@@ -146,7 +143,7 @@ fn subjects(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
         let before = u64::try_from(indexes.len()).ok().and_then(|count| slot.chain.count.checked_sub(count));
         let (position, further) = match (before.ok_or(LENGTH)?, indexes.as_slice()) {
             (0, [first, further @ ..]) => {
-                begun.insert(slot.index, *first);
+                begun.push((slot.index, *first));
                 (1, further)
             }
             all => all,
@@ -156,31 +153,44 @@ fn subjects(delta: &Delta, changes: &mut Vec<Change<'_>>) -> Checked<()> {
         let stored = StoredSubject::write(slot, state).ok_or("a state cannot be encoded")?;
         changes.push(Change::new(Key::subject(subject), stored));
     }
-    let first = begun.keys().next().copied().unwrap_or(delta.head.slots.size);
-    if !begun.keys().copied().eq(first..delta.head.slots.size) {
+    begun.sort_unstable();
+    let (slots, beginnings): (Vec<u64>, Vec<u64>) = begun.into_iter().unzip();
+    let first = slots.first().copied().unwrap_or(delta.head.slots.size);
+    if !slots.into_iter().eq(first..delta.head.slots.size) {
         return Err("its new slots are not the last ones");
     }
-    changes.extend(List::Beginnings.append(first, &begun.into_values().collect::<Vec<_>>()));
+    changes.extend(List::Beginnings.append(first, &beginnings));
     if !touched.is_empty() {
         return Err("an entry is about a subject without a slot");
     }
     if states.next().is_none() { Ok(()) } else { Err(STATES) }
 }
 
-/// The indexes of the new entries, by subject.
-fn touched(delta: &Delta) -> Checked<BTreeMap<&str, Vec<u64>>> {
-    let mut touched: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
+/// Checks each new entry while it is in the processor's cache.
+fn read_entries(delta: &Delta) -> Checked<Touched<'_>> {
+    const RECORDS: &str = "its records are not those of the new entries";
+    let mut touched = Touched::with_capacity(delta.slots.len());
     if delta.first == 0 {
         // The genesis line is about every subject that it founds.
         touched.extend(delta.slots.keys().map(|subject| (subject.as_str(), vec![0])));
     }
-    for (index, entry) in record_entries(delta) {
+    let mut records = record_entries(delta).map(|(index, _)| index).peekable();
+    for (index, entry) in (delta.first..).zip(&delta.entries) {
+        if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&merkle::leaf_hash(entry)) {
+            return Err("an entry is not the leaf of the log that it should be");
+        }
+        if records.next_if_eq(&index).is_none() {
+            continue;
+        }
+        if delta.records.get(&id_of(entry)) != Some(&index) {
+            return Err(RECORDS);
+        }
         let split = RecordEntry::split(entry).ok_or("an entry is no record with an outcome")?;
         for subject in Outcome::subjects_in(split.outcome).ok_or("an outcome cannot be read")? {
             touched.entry(subject).or_default().push(index);
         }
     }
-    Ok(touched)
+    if record_entries(delta).count() == delta.records.len() { Ok(touched) } else { Err(RECORDS) }
 }
 
 /// The new entries but the genesis line and the seal, with their indexes.

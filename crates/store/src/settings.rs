@@ -10,7 +10,7 @@ use crate::schema::{Column, Content};
 
 /// Blocks, indexes and filters in memory, in bytes.
 ///
-/// The filters of ten million records take some 40 MB; the rest is for data.
+/// The filters of ten million records take some 45 MB; the rest is for data.
 const BLOCK_CACHE_BYTES: usize = 56 << 20;
 
 /// The cache has two to the power of this many parts. A file's filter or index must fit into one, or it is read anew
@@ -48,6 +48,9 @@ const SCATTERED_FILES: i32 = 8;
 
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
 const BLOOM_BITS: f64 = 10.0;
+
+/// The same for subjects: each new one is looked for in every file, and a block that is read in vain is unpacked too.
+const SUBJECT_BLOOM_BITS: f64 = 15.0;
 
 /// The part of such a buffer that its filter takes.
 const BUFFER_FILTER_SHARE: f64 = 0.01;
@@ -112,7 +115,7 @@ fn settings(column: Column, cache: &Cache) -> Options {
     let mut table = BlockBasedOptions::default();
     table.set_block_cache(cache);
     table.set_block_size(block_bytes);
-    table.set_bloom_filter(BLOOM_BITS, false);
+    table.set_bloom_filter(if column == Column::Subjects { SUBJECT_BLOOM_BITS } else { BLOOM_BITS }, false);
     // Otherwise indexes and filters grow outside the cache, without a bound.
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);

@@ -1,7 +1,6 @@
 //! The ledger on disk: founding, opening, committing.
 
 use std::{
-    collections::BTreeMap,
     path::Path,
     sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock},
 };
@@ -203,9 +202,9 @@ impl Store {
             Change::new(key, value::write_mention(mention))
         };
         // In the order of their keys they are put in faster.
-        let in_order: BTreeMap<_, _> =
-            mentions.iter().map(|mention| ((mention.digest, mention.index), mention)).collect();
-        let mut changes: Vec<Change<'_>> = in_order.into_values().map(change).collect();
+        let mut in_order = Vec::from_iter(mentions);
+        in_order.sort_by_key(|mention| (mention.digest, mention.index));
+        let mut changes: Vec<Change<'_>> = in_order.into_iter().map(change).collect();
         changes.push(Change::new(Key::documents_read(), read.to_be_bytes().to_vec()));
         let writer = self.writer();
         self.database.write(&changes, Durability::Later)?;
