@@ -62,6 +62,7 @@ pub mod members;
 pub mod pending;
 pub(crate) mod response;
 pub(crate) mod send_quota;
+pub(crate) mod submissions;
 pub(crate) mod tiles;
 pub(crate) mod websocket;
 

@@ -190,6 +190,11 @@ impl Arguments {
             None => Given::Names(Vec::new()),
             Some(raw) => serde_json::from_str(raw).map_err(|error| Fault::new(Reason::BAD_PARAM, error.to_string()))?,
         };
+        Self::of(params, given)
+    }
+
+    /// The same once that member is parsed.
+    pub(crate) fn of(params: &'static [Param], given: Given) -> Result<Self, Fault> {
         let mut arguments = Self::default();
         match given {
             Given::Names(members) => {
@@ -301,7 +306,7 @@ fn unknown(params: &[Param], name: &str) -> Fault {
 }
 
 /// `params` as they came: with names, which may repeat, or with positions.
-enum Given {
+pub(crate) enum Given {
     Names(Vec<(String, Value)>),
     Positions(Vec<Value>),
 }

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, future::ready, net::IpAddr, sync::Arc};
 
 use futures_util::{Stream, StreamExt as _, stream};
 use jsonrpsee::{
-    BatchResponseBuilder, MethodResponse, ResponsePayload, RpcModule,
+    BatchResponseBuilder, MethodResponse, RpcModule,
     core::middleware::{Batch, BatchEntry, BatchEntryErr, Notification},
     server::middleware::rpc::RpcServiceT,
     types::{ErrorObjectOwned, Id, Request},
@@ -15,10 +15,7 @@ use tokio::time::{Instant, timeout_at};
 use crate::{
     fault::{Fault, timed_out},
     limits::{self, quota::Permit},
-    methods::{
-        Arguments, Context, Json, Method, Param,
-        ledger::submission::{self, Submission},
-    },
+    methods::{Arguments, Context, Json, Method, Param},
     reason::Reason,
     server::send_quota::SendQuota,
     view::Answered,
@@ -66,8 +63,8 @@ pub(crate) struct CallService<S> {
 
 /// The methods by their names, and where they are carried out.
 pub(crate) struct Table {
-    params: BTreeMap<&'static str, &'static [Param]>,
-    context: Context,
+    pub(super) params: BTreeMap<&'static str, &'static [Param]>,
+    pub(super) context: Context,
 }
 
 impl Table {
@@ -76,47 +73,15 @@ impl Table {
         Self { params: params.chain([(DISCOVER, [].as_slice())]).collect(), context }
     }
 
-    fn answered(&self, method: &'static str, begun: Instant, response: &MethodResponse) {
+    pub(super) fn answered(&self, method: &'static str, begun: Instant, response: &MethodResponse) {
         self.context.view.answered(&Answered { method, code: response.as_error_code(), took: begun.elapsed() });
-    }
-
-    /// The calls of a batch of nothing but records, with their arguments, unless something is wrong with one.
-    fn submissions<'a>(&self, batch: &'a Batch<'a>) -> Option<(Vec<&'a Request<'a>>, Vec<Arguments>)> {
-        let params = self.params.get(submission::SUBMIT)?;
-        let read = |entry: &'a Result<BatchEntry<'a>, _>| match entry {
-            Ok(BatchEntry::Call(call)) if call.method == submission::SUBMIT => {
-                Some((call, Arguments::read(params, call.params().as_str()).ok()?))
-            }
-            Ok(_) | Err(_) => None,
-        };
-        batch.iter().map(read).collect()
-    }
-
-    /// Carries those out together.
-    async fn submit_all(
-        &self,
-        (calls, arguments): (Vec<&Request<'_>>, Vec<Arguments>),
-        deadline: Option<Instant>,
-    ) -> Vec<Kept> {
-        let (begun, mut context) = (Instant::now(), self.context.clone());
-        context.extensions = calls.first().map(|call| call.extensions().clone()).unwrap_or_default();
-        let results = submission::submit_all(&context, arguments, deadline).await;
-        let respond = |(call, result): (&Request<'_>, Result<Submission, Fault>)| {
-            let response = match result {
-                Ok(result) => MethodResponse::response(call.id(), ResponsePayload::success(result), answer_bytes_max()),
-                Err(fault) => MethodResponse::error(call.id(), fault),
-            };
-            self.answered(submission::SUBMIT, begun, &response);
-            keep(call.id(), call.extensions().get(), response)
-        };
-        calls.into_iter().zip(results).map(respond).collect()
     }
 }
 
 /// An answer in a batch, with a permit for as long as it waits for the others.
-type Kept = (MethodResponse, Option<Permit<IpAddr>>);
+pub(super) type Kept = (MethodResponse, Option<Permit<IpAddr>>);
 
-fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept {
+pub(super) fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept {
     match quota.map(|quota| quota.try_acquire(response.as_json().get().len())).transpose() {
         Ok(permit) => (response, permit.flatten()),
         Err(fault) => (MethodResponse::error(id, fault), None),
@@ -124,7 +89,7 @@ fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept
 }
 
 /// Makes one answer of those of a batch.
-async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
+pub(super) async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
     let mut answers = std::pin::pin!(answers);
     let (mut responses, mut permits) = (BatchResponseBuilder::new_with_limit(answer_bytes_max()), Vec::new());
     while let Some((answer, permit)) = answers.next().await {
@@ -139,7 +104,7 @@ async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
     MethodResponse::from_batch(responses.finish())
 }
 
-fn answer_bytes_max() -> usize {
+pub(super) fn answer_bytes_max() -> usize {
     usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX)
 }
 
@@ -219,15 +184,12 @@ where
 
     async fn carry_out_batch(&self, batch: Batch<'_>) -> MethodResponse {
         let deadline = deadline();
-        if let Some(submissions) = self.table.submissions(&batch) {
-            return gather(stream::iter(self.table.submit_all(submissions, deadline).await)).await;
-        }
         let answers: Vec<_> = batch.into_iter().map(|entry| self.answer(entry, deadline)).collect();
         gather(stream::iter(answers).buffered(limits::BATCH_PARALLEL).filter_map(ready)).await
     }
 }
 
-fn deadline() -> Option<Instant> {
+pub(super) fn deadline() -> Option<Instant> {
     Instant::now().checked_add(limits::REQUEST_TIMEOUT)
 }
 

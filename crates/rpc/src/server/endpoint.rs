@@ -6,13 +6,16 @@ use std::{convert::Infallible, net::IpAddr, sync::Arc};
 use axum::{
     body::{Body, Bytes},
     extract::{Request, State},
-    http::{HeaderMap, HeaderValue, StatusCode, header},
+    http::{Extensions, HeaderMap, HeaderValue, StatusCode, header},
     response::{IntoResponse as _, Response},
 };
 use hyper::body::Body as _;
 use jsonrpsee::{
     core::middleware::RpcServiceBuilder,
-    server::{BatchRequestConfig, Server, ServerConfig, ServerHandle, StopHandle, TowerService, stop_channel},
+    server::{
+        BatchRequestConfig, Server, ServerConfig, ServerHandle, StopHandle, TowerService,
+        http::response::from_method_response, stop_channel,
+    },
     types,
 };
 use serde::Deserialize;
@@ -41,6 +44,7 @@ use crate::{
         host, ids,
         response::{harden, refuse},
         send_quota::SendQuota,
+        submissions::Submissions,
     },
 };
 
@@ -53,6 +57,7 @@ pub(crate) struct Endpoint {
     /// Where calls are carried out.
     pub(crate) context: Context,
     streams: Arc<Semaphore>,
+    table: Arc<Table>,
     service: TowerService<Stack<CallLayer, Identity>, Identity>,
     limiter: Arc<RateLimiter>,
     /// The service ends when this is dropped.
@@ -74,7 +79,7 @@ impl<S> Layer<S> for CallLayer {
 impl Endpoint {
     /// An endpoint for the methods of the table.
     pub(crate) fn new(context: Context, methods: Vec<Method>, document: Json, limiter: Arc<RateLimiter>) -> Self {
-        let layer = CallLayer(Arc::new(Table::new(context.clone(), &methods)));
+        let table = Arc::new(Table::new(context.clone(), &methods));
         let (stop, handle): (StopHandle, ServerHandle) = stop_channel();
         let config = ServerConfig::builder()
             .max_request_body_size(u32::try_from(limits::BODY_BYTES_MAX).unwrap_or(u32::MAX))
@@ -86,11 +91,11 @@ impl Endpoint {
             .build();
         let service = Server::builder()
             .set_config(config)
-            .set_rpc_middleware(RpcServiceBuilder::new().layer(layer))
+            .set_rpc_middleware(RpcServiceBuilder::new().layer(CallLayer(Arc::clone(&table))))
             .to_service_builder()
             .build(dispatch::registry(context.clone(), methods, document), stop);
         let streams = Arc::new(Semaphore::new(limits::STREAMS_MAX));
-        Self { context, streams, service, limiter, _handle: Arc::new(handle) }
+        Self { context, streams, table, service, limiter, _handle: Arc::new(handle) }
     }
 
     /// The answer to a body that came from `client`; without content if there is nothing to answer.
@@ -117,19 +122,23 @@ impl Endpoint {
         quota: &SendQuota,
         subscriptions: Option<&Subscriptions>,
     ) -> Response {
-        let body = match self.check(body, client) {
-            Ok(body) => body,
+        if depth::exceeds(&body, limits::DEPTH_MAX) {
+            return refuse(StatusCode::BAD_REQUEST, dispatch::too_deep(), None);
+        }
+        let mut extensions = Extensions::new();
+        extensions.insert(quota.clone());
+        extensions.insert(ClientBucket { limiter: Arc::clone(&self.limiter), client });
+        if let Some(subscriptions) = subscriptions {
+            extensions.insert(subscriptions.clone());
+        }
+        let answer = match Submissions::read(&body, &self.table) {
+            Some(submissions) => self.submit(submissions, client, extensions).await,
+            None => self.forward(body.clone(), client, extensions).await,
+        };
+        let mut response = match answer {
+            Ok(response) => response,
             Err(refusal) => return *refusal,
         };
-        let mut request = Request::new(Body::from(body));
-        *request.method_mut() = axum::http::Method::POST;
-        request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-        request.extensions_mut().insert(quota.clone());
-        request.extensions_mut().insert(ClientBucket { limiter: Arc::clone(&self.limiter), client });
-        if let Some(subscriptions) = subscriptions {
-            request.extensions_mut().insert(subscriptions.clone());
-        }
-        let mut response = self.forward(request).await;
         // Notifications have no answer, for which jsonrpsee writes `null`.
         if response.body().size_hint().exact() == Some(NULL_BYTES) {
             response = StatusCode::NO_CONTENT.into_response();
@@ -138,19 +147,25 @@ impl Endpoint {
         response
     }
 
-    /// Refuses a body that is wrong as a whole, or one too many.
-    fn check(&self, body: Bytes, client: IpAddr) -> Result<Bytes, Box<Response>> {
-        if depth::exceeds(&body, limits::DEPTH_MAX) {
-            return Err(Box::new(refuse(StatusCode::BAD_REQUEST, dispatch::too_deep(), None)));
-        }
-        let Calls { number, body } = match count(body) {
-            Ok(calls) => calls,
-            Err((fault, id)) => return Err(Box::new(refuse(StatusCode::BAD_REQUEST, fault, id))),
-        };
-        match self.count(client, number) {
-            Ok(()) => Ok(body),
-            Err(fault) => Err(Box::new(refuse(StatusCode::TOO_MANY_REQUESTS, fault, None))),
-        }
+    async fn submit(&self, submissions: Submissions<'_>, client: IpAddr, extensions: Extensions) -> Admitted {
+        self.count(client, submissions.count()).map_err(too_many)?;
+        Ok(from_method_response(submissions.answer(&self.table, extensions).await).map(Body::new))
+    }
+
+    /// Hands a body to jsonrpsee, unless it is wrong as a whole, or one too many.
+    async fn forward(&self, body: Bytes, client: IpAddr, extensions: Extensions) -> Admitted {
+        let Calls { number, body } = count(body).map_err(|(fault, id)| refuse(StatusCode::BAD_REQUEST, fault, id))?;
+        self.count(client, number).map_err(too_many)?;
+        let mut request = Request::new(Body::from(body));
+        *request.method_mut() = axum::http::Method::POST;
+        request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
+        *request.extensions_mut() = extensions;
+        Ok(match self.service.clone().call(request).await {
+            Ok(response) => response.map(Body::new),
+            Err(_) => {
+                refuse(StatusCode::INTERNAL_SERVER_ERROR, Fault::new(Reason::INTERNAL, "the call was lost"), None)
+            }
+        })
     }
 
     /// Counts calls of `client`, unless they are too many.
@@ -171,15 +186,13 @@ impl Endpoint {
             sleep(wait).await;
         }
     }
+}
 
-    async fn forward(&self, request: Request) -> Response {
-        match self.service.clone().call(request).await {
-            Ok(response) => response.map(Body::new),
-            Err(_) => {
-                refuse(StatusCode::INTERNAL_SERVER_ERROR, Fault::new(Reason::INTERNAL, "the call was lost"), None)
-            }
-        }
-    }
+/// The answer to a body, or why none of its calls was made.
+type Admitted = Result<Response, Box<Response>>;
+
+fn too_many(fault: Fault) -> Response {
+    refuse(StatusCode::TOO_MANY_REQUESTS, fault, None)
 }
 
 /// `POST /rpc`: a call or a batch of calls.

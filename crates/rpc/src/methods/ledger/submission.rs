@@ -65,7 +65,7 @@ pub(crate) type Look = (Digest, Option<u64>, Option<VerifiedRecord>);
 /// A record's id, and how far it has come once the node has looked at it.
 type Sent = (Digest, view::Submission);
 
-/// The method whose calls are carried out together where a batch has no others.
+/// The method whose calls are carried out together where a body has no others.
 pub(crate) const SUBMIT: &str = "ledger_submitRecord";
 
 /// The methods.
