@@ -385,7 +385,7 @@ impl Handler<'_, '_> {
             self.fresh.push((vote.round, Kind::Vote(vote.step)));
         }
         let vote = signer.vote(vote)?;
-        self.signing.signatures.add_own(&vote);
+        self.signing.signatures.add_own_vote(&vote);
         Some(vote.signature)
     }
 
@@ -395,7 +395,9 @@ impl Handler<'_, '_> {
         if !signer.has_signed(head.height, head.round, Kind::Proposal) {
             self.fresh.push((head.round, Kind::Proposal));
         }
-        Some(signer.proposal(head)?.signature)
+        let head = signer.proposal(head)?;
+        self.signing.signatures.add_own_proposal(&head);
+        Some(head.signature)
     }
 
     fn is_valid(&mut self, vote: &EngineVote, signature: Signature) -> bool {

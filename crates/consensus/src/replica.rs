@@ -30,6 +30,7 @@ use crate::{
         early_messages::EarlyMessages,
         message_log::MessageLog,
         outbox::Outbox,
+        previous_height::PreviousHeight,
         timers::{Timer, Timers},
         tip::Tip,
         voter::Voter,
@@ -46,6 +47,7 @@ mod double_sign_check;
 mod early_messages;
 mod message_log;
 mod outbox;
+mod previous_height;
 mod receive;
 mod timers;
 mod tip;
@@ -90,13 +92,6 @@ struct HeightState {
     /// Our own last proposal, which is sent again if the round takes long.
     own_proposal: Option<Proposal>,
     building: Option<Building>,
-}
-
-/// The messages of the height before, in order to notice contradictions that come late.
-#[derive(Debug)]
-struct PreviousHeight {
-    log: MessageLog,
-    horizon: Round,
 }
 
 /// Whether there is a block to propose in a round.
@@ -314,7 +309,7 @@ impl Replica {
         self.tip.advance(header, certificate, next, self.timers.now());
         // L53
         let HeightState { log, .. } = std::mem::replace(&mut self.state, HeightState::new(self.tip.set()));
-        self.previous = Some(PreviousHeight { log, horizon });
+        self.previous = Some(PreviousHeight::new(log, horizon));
         self.signatures.age();
         self.outbox.end_height();
         self.voter.begin_height(self.height(), Arc::clone(self.tip.set()));

@@ -31,8 +31,13 @@ impl SignatureCache {
     }
 
     /// Remembers a vote that was signed here, which the engine meets again in the certificate.
-    pub(crate) fn add_own(&mut self, vote: &Vote) {
+    pub(crate) fn add_own_vote(&mut self, vote: &Vote) {
         self.add(vote.signature, said(&vote.author, &vote.signed_bytes(&self.ledger)));
+    }
+
+    /// The same for a proposal, which the engine takes in like any other.
+    pub(crate) fn add_own_proposal(&mut self, head: &ProposalHead) {
+        self.add(head.signature, said(&head.author, &head.signed_bytes(&self.ledger)));
     }
 
     /// Whether the proposal's signature is its author's.

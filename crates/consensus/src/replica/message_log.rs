@@ -74,6 +74,11 @@ impl MessageLog {
         has_turn && head.round <= horizon && !self.has_proposal(head) && signatures.verify_proposal(head)
     }
 
+    /// Whether `vote` would be the first of a validator in its round and step.
+    pub(crate) fn has_place_for(&self, vote: &Vote) -> bool {
+        self.set.contains(&vote.author) && self.noted(vote).is_none()
+    }
+
     /// Whether the log has this vote, or could learn nothing from it.
     fn is_redundant(&self, vote: &Vote) -> bool {
         let noted = self.noted(vote);

@@ -9,7 +9,7 @@ use crate::{
     event::Effect,
     message::{CommitCertificate, DoubleSignRequest, DoubleSignResponse, Message, Proposal, ProposalHead, Step, Vote},
     replica::{
-        Phase, PreviousHeight, Replica,
+        Phase, Replica,
         double_sign_check::Heard,
         message_log::{Checked, Logged},
     },
@@ -209,8 +209,10 @@ impl Replica {
 
     /// Looks for contradictions in a message about an earlier height, and sends its author our last certificate.
     fn receive_late(&mut self, height: Height, message: &Message) {
-        if self.tip.header().height == height {
-            self.compare_late(message);
+        if let Some(previous) = self.previous.as_mut().filter(|_| self.tip.header().height == height) {
+            for contradiction in previous.compare(message, &mut self.signatures) {
+                self.outbox.push(contradiction);
+            }
         }
         let lags = match message {
             Message::Vote(_) | Message::Proposal(_) | Message::Bundle(_) => true,
@@ -222,33 +224,6 @@ impl Replica {
         let pause_ms = self.timers.timeouts().rebroadcast_ms;
         if let Some(certificate) = self.tip.remind(self.timers.now(), pause_ms) {
             self.outbox.broadcast(Message::Commit(certificate));
-        }
-    }
-
-    fn compare_late(&mut self, message: &Message) {
-        let Some(PreviousHeight { log, horizon }) = &mut self.previous else { return };
-        let (votes, head) = match message {
-            Message::Vote(vote) => (std::slice::from_ref(vote), None),
-            Message::Bundle(votes) => (votes.as_slice(), None),
-            Message::Proposal(proposal) => ([].as_slice(), Some(&proposal.head)),
-            Message::Commit(_) | Message::DoubleSignRequest(_) | Message::DoubleSignResponse(_) => return,
-        };
-        let mut logged = Vec::new();
-        for vote in votes.iter().filter(|vote| vote.round <= *horizon) {
-            match log.check_vote(vote, &mut self.signatures) {
-                Checked::New => logged.push(log.add_vote(vote, *horizon)),
-                Checked::Idle => {}
-                Checked::Forged => break,
-            }
-        }
-        if let Some(head) = head.filter(|head| log.admits_proposal(head, *horizon, &mut self.signatures)) {
-            logged.push(log.add_proposal(head));
-        }
-        for logged in logged {
-            match logged {
-                Logged::Equivocation(evidence) => self.outbox.push(Effect::Misbehaved(evidence)),
-                Logged::New | Logged::Known => {}
-            }
         }
     }
 

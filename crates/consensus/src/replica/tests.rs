@@ -18,6 +18,7 @@ use crate::{
 use Step::{Precommit, Prevote};
 
 mod double_sign_check;
+mod late_votes;
 mod lost_rounds;
 
 const HEARTBEAT_MS: u64 = 600_000;
