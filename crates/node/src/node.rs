@@ -314,7 +314,10 @@ impl Node {
         }
         self.shared.growth.send_replace(delta.head.log.size);
         debug!(%height, records = block.records.len(), "committed");
-        for (record, index) in &delta.records {
+        // In the block's order they lie near each other in the mempool.
+        let mut records = Vec::from_iter(&delta.records);
+        records.sort_unstable_by_key(|(_, index)| **index);
+        for (record, index) in records {
             self.mempool.remove(record);
             self.shared.submissions.settle(*record, Settled::Final { index: *index });
         }
@@ -524,7 +527,7 @@ impl Node {
             NetEvent::Stated { peer, bytes } => {
                 self.shared.status.stated(peer, Statement::decode(&bytes), clock::now())
             }
-            NetEvent::Message { topic, author, bytes, id } => self.on_message((topic, author), &bytes, id)?,
+            NetEvent::Message { topic, author, bytes, id } => self.on_message((topic, author), &bytes.into(), id)?,
             NetEvent::Request { peer, id, bytes } => {
                 if let Err(error) = self.sync.answer(id, &bytes) {
                     self.peers.report(peer, "request", &error);

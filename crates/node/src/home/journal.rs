@@ -18,6 +18,7 @@ use std::{
 use plenary_consensus::journal::{self, Entry, JournalError, Owner, Write, Writer};
 use plenary_core::{Digest, Height, TreeHead, ValidatorKey};
 use plenary_procedure::execute::Head;
+use rustix::fs::{Advice, fadvise};
 use thiserror::Error;
 
 use crate::home::{hand_over, sync_parent};
@@ -171,6 +172,7 @@ impl JournalFile {
         let size = file.metadata().map_err(io)?.len().min(FILE_BYTES_MAX);
         let mut bytes = vec![0; usize::try_from(size).unwrap_or_default()];
         file.read_exact_at(&mut bytes, 0).map_err(io)?;
+        leave_cache(&file);
         let recovered = journal::recover(&bytes, owner, height).map_err(|error| lost(path, error))?;
         let file = Self {
             path: path.to_path_buf(),
@@ -259,6 +261,15 @@ impl JournalFile {
 
     fn io(&self, error: io::Error) -> JournalFileError {
         JournalFileError::Io { path: self.path.clone(), error }
+    }
+}
+
+/// Has the system forget the file's pages. What was read or written in large pieces it keeps in large ones, and each
+/// sync of a vote would go through a megabyte of them.
+fn leave_cache(file: &File) {
+    for advice in [Advice::DontNeed, Advice::Random] {
+        // Where it takes no advice, syncs are only slower.
+        fadvise(file, 0, None, advice).ok();
     }
 }
 

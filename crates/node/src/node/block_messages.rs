@@ -17,6 +17,9 @@ pub(crate) const ANSWER_BYTES_MAX: usize = 4 * 1_048_576;
 /// The most blocks of one answer.
 pub(crate) const ANSWER_BLOCKS_MAX: usize = 256;
 
+/// The bytes of two lengths.
+const OVERHEAD: usize = 16;
+
 /// "Send me the blocks from this height on."
 #[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Request {
@@ -35,7 +38,7 @@ impl Request {
 }
 
 /// Encoded blocks and their certificates, from the height asked for on.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize)]
 pub(crate) struct Answer(Vec<(ByteString, ByteString)>);
 
 impl Answer {
@@ -56,31 +59,34 @@ impl Answer {
 
     /// Adds a block if there is room for it; whether there was.
     pub(crate) fn push(&mut self, block: Vec<u8>, certificate: Vec<u8>) -> bool {
-        const OVERHEAD: usize = 16;
-        let size = |(ByteString(block), ByteString(certificate)): &(ByteString, ByteString)| {
-            block.len().saturating_add(certificate.len()).saturating_add(OVERHEAD)
-        };
         let pair = (ByteString(block), ByteString(certificate));
-        let used: usize = self.0.iter().map(size).fold(OVERHEAD, usize::saturating_add);
-        let fits = used.saturating_add(size(&pair)) <= ANSWER_BYTES_MAX && self.0.len() < ANSWER_BLOCKS_MAX;
+        let fits = self.size().saturating_add(size(&pair)) <= ANSWER_BYTES_MAX && self.0.len() < ANSWER_BLOCKS_MAX;
         if fits {
             self.0.push(pair);
         }
         fits
     }
 
+    /// The most bytes that its encoding has.
+    fn size(&self) -> usize {
+        self.0.iter().map(size).fold(OVERHEAD, usize::saturating_add)
+    }
+
     pub(crate) fn encode(&self) -> Result<Vec<u8>, CodecError> {
-        codec::encode::<ANSWER_BYTES_MAX, Self>(self)
+        let mut bytes = Vec::with_capacity(self.size());
+        codec::append::<ANSWER_BYTES_MAX, Self>(self, &mut bytes).map(|()| bytes)
     }
 
     /// Reads an answer; the certificates are not verified yet.
     pub(crate) fn decode(bytes: &[u8]) -> Result<Vec<(Block, CommitCertificate)>, CodecError> {
-        let answer = codec::decode::<ANSWER_BYTES_MAX, Self>(bytes)?;
-        let pair = |(ByteString(block), ByteString(certificate)): &(ByteString, ByteString)| {
-            Ok((Block::decode(block)?, CommitCertificate::decode(certificate)?))
-        };
-        answer.0.iter().map(pair).collect()
+        let read =
+            |[block, certificate]: [&[u8]; 2]| Ok((Block::decode(block)?, CommitCertificate::decode(certificate)?));
+        codec::split_pairs::<ANSWER_BYTES_MAX>(bytes)?.into_iter().map(read).collect()
     }
+}
+
+fn size((ByteString(block), ByteString(certificate)): &(ByteString, ByteString)) -> usize {
+    block.len().saturating_add(certificate.len()).saturating_add(OVERHEAD)
 }
 
 #[cfg(test)]

@@ -52,7 +52,7 @@ impl BlockRecords {
     fn begin(block: &Block, mempool: &Mempool, verifiers: &Verifiers) -> Self {
         // An id does not cover signatures.
         let find = |bytes: &Vec<u8>| mempool.get(&id_of(bytes)).filter(|it| it.raw().bytes() == bytes).cloned();
-        let waiting: Vec<_> = block.records.iter().map(find).collect();
+        let waiting = Vec::from_iter(block.records.iter().map(|it| if mempool.is_empty() { None } else { find(it) }));
         let others = block.records.iter().zip(&waiting).filter(|(_, found)| found.is_none());
         let others = Batch::of(others.map(|(bytes, _)| bytes.clone()));
         verifiers.begin(&others);

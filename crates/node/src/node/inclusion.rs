@@ -25,8 +25,8 @@ pub(crate) fn is_worth_a_block<B: Base>(
     mempool: &Mempool,
     now: Moment,
 ) -> Result<bool, ExecuteError<B::Error>> {
-    if TRIALS_MAX < mempool.len() {
-        return Ok(true);
+    if !(1..=TRIALS_MAX).contains(&mempool.len()) {
+        return Ok(!mempool.is_empty());
     }
     let trial = Trial::open(ledger, base, now)?;
     for record in mempool.records() {
@@ -56,6 +56,9 @@ pub(crate) fn leaves_out<B: Base>(
     (block, delta): (&Block, &Delta),
 ) -> Result<bool, ExecuteError<B::Error>> {
     let (height, enough) = (block.header.height, set.some_correct());
+    if mempool.overdue(height, BLOCKS_UNTIL_OVERDUE, enough).next().is_none() {
+        return Ok(false);
+    }
     let youngest = delta.records.keys().map(|id| mempool.waited(id, height)).min().unwrap_or(u64::MAX);
     let bytes_max = execute::block_bytes_max(ledger, base, block.header.time)?;
     let room = bytes_max.saturating_sub(OVERHEAD).saturating_sub(block.records.iter().map(Vec::len).sum());

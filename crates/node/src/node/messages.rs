@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
 use plenary_core::{Block, CodecError, Height, RecordError, VerifiedRecord, record::id_of};
 use plenary_net::{MessageId, PeerName, Topic};
@@ -75,7 +76,7 @@ impl Node {
     pub(super) fn on_message(
         &mut self,
         (topic, author): (Topic, PeerName),
-        bytes: &[u8],
+        bytes: &Bytes,
         id: MessageId,
     ) -> Result<(), NodeError> {
         let valid = match topic {
@@ -166,7 +167,7 @@ impl Node {
     }
 
     /// Has the records of a message verified that are new here.
-    fn on_records(&mut self, author: PeerName, files: Vec<Vec<u8>>, id: MessageId) -> Result<(), NodeError> {
+    fn on_records(&mut self, author: PeerName, files: Vec<Bytes>, id: MessageId) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Receive);
         let shared = Arc::clone(&self.shared);
         let view = shared.store.view()?;

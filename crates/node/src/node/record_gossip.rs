@@ -1,8 +1,9 @@
 //! Records on their way to the other nodes, many in one message.
 
+use bytes::Bytes;
 use plenary_core::{CodecError, Moment, VerifiedRecord, codec};
 use plenary_net::{Handle, Topic};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use tracing::error;
 
 use crate::peers::publish;
@@ -21,7 +22,7 @@ const PAUSE_MS: u64 = 10;
 const FRAME_BYTES_MAX: usize = 126 * 1_024;
 
 /// Record files in one message.
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize)]
 struct Batch(#[serde(with = "codec::byte_strings")] Vec<Vec<u8>>);
 
 /// The records that have yet to be sent to the others.
@@ -38,9 +39,9 @@ impl RecordGossip {
         Self { net, outgoing: Vec::new(), sent: Moment::default() }
     }
 
-    /// Reads the record files of a message from another node; nothing in them is checked.
-    pub(crate) fn decode(bytes: &[u8]) -> Result<Vec<Vec<u8>>, CodecError> {
-        codec::decode::<FRAME_BYTES_MAX, Batch>(bytes).map(|Batch(records)| records)
+    /// Finds the record files in a message from another node; nothing in them is checked.
+    pub(crate) fn decode(message: &Bytes) -> Result<Vec<Bytes>, CodecError> {
+        Ok(codec::split::<FRAME_BYTES_MAX>(message)?.into_iter().map(|file| message.slice_ref(file)).collect())
     }
 
     /// Has records sent with the next messages.
@@ -89,8 +90,9 @@ impl RecordGossip {
     }
 
     fn publish(&self, records: Vec<Vec<u8>>) {
-        match codec::encode::<FRAME_BYTES_MAX, _>(&Batch(records)) {
-            Ok(message) => publish(&self.net, Topic::Records, message),
+        let mut message = Vec::with_capacity(records.iter().map(|file| file.len().saturating_add(16)).sum());
+        match codec::append::<FRAME_BYTES_MAX, _>(&Batch(records), &mut message) {
+            Ok(()) => publish(&self.net, Topic::Records, message),
             Err(error) => error!(%error, "records cannot be encoded"),
         }
     }

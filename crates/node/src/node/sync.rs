@@ -20,6 +20,9 @@ use crate::{
 /// Requests for blocks that are answered at once: one of each peer.
 static ANSWERING: Semaphore = Semaphore::const_new(PEERS);
 
+/// Answers that wait for their turn. With one, nothing would be verified while the next is on its way.
+const AHEAD_MAX: usize = 2;
+
 /// A block that others have decided, and what makes it final.
 pub(crate) type CertifiedBlock = (Block, CommitCertificate);
 
@@ -39,8 +42,8 @@ pub(crate) struct BlockSync {
     answered: Option<(PeerName, Height)>,
     /// The height of the block that the replica was told last.
     told: Option<Height>,
-    /// The answer after that one, whose records are verified meanwhile; no further one is asked for until its turn.
-    ahead: Option<(PeerName, Vec<CertifiedBlock>)>,
+    /// The answers after that one, whose records are verified meanwhile.
+    ahead: VecDeque<(PeerName, Vec<CertifiedBlock>)>,
 }
 
 impl BlockSync {
@@ -56,7 +59,7 @@ impl BlockSync {
             fetched: VecDeque::new(),
             answered: None,
             told: None,
-            ahead: None,
+            ahead: VecDeque::new(),
         }
     }
 
@@ -122,9 +125,10 @@ impl BlockSync {
         } else {
             self.search.served();
         }
-        // It is no fault of its sender's if the answer before it ended too early.
-        if let Some((peer, blocks)) = self.ahead.take().filter(|(_, blocks)| last_after(tip, blocks).is_some()) {
-            self.begin_answer(peer, blocks);
+        match self.ahead.pop_front_if(|(_, blocks)| last_after(tip, blocks.iter()).is_some()) {
+            Some((peer, blocks)) => self.begin_answer(peer, blocks),
+            // It is no fault of their senders' if the answer before them ended too early.
+            None => self.ahead.clear(),
         }
         self.fetch();
     }
@@ -132,11 +136,18 @@ impl BlockSync {
     fn begin_answer(&mut self, peer: PeerName, blocks: Vec<CertifiedBlock>) {
         let tip = self.shared.store.head().height;
         self.answered = Some((peer, tip));
-        // The next answer travels while this one is worked off.
-        if let Some(last) = last_after(tip, &blocks) {
+        self.fetched = blocks.into();
+        self.ask_ahead();
+    }
+
+    /// Has the next answer travel while those before it are worked off, if they follow on each other.
+    fn ask_ahead(&mut self) {
+        let tip = self.shared.store.head().height;
+        let reached = if self.fetched.is_empty() { Some(tip) } else { last_after(tip, self.fetched.iter()) };
+        let last = self.ahead.iter().fold(reached, |reached, (_, blocks)| last_after(reached?, blocks.iter()));
+        if let Some(last) = last.filter(|last| tip < *last && self.ahead.len() < AHEAD_MAX) {
             self.ask_after(last);
         }
-        self.fetched = blocks.into();
     }
 
     /// Has a request for blocks answered beside the loop, since no vote shall wait while they are read.
@@ -159,7 +170,8 @@ impl BlockSync {
         }
         let blocks = Answer::decode(bytes).inspect_err(|_| self.search.failed(peer))?;
         if self.is_catching_up() {
-            self.ahead = Some((peer, blocks));
+            self.ahead.push_back((peer, blocks));
+            self.ask_ahead();
         } else {
             self.begin_answer(peer, blocks);
         }
@@ -232,8 +244,8 @@ impl BlockSync {
 }
 
 /// The height that `blocks` lead to, if the one after `tip` is among them.
-fn last_after(tip: Height, blocks: &[CertifiedBlock]) -> Option<Height> {
-    let mut heights = blocks.iter().map(|(block, _)| block.header.height);
+fn last_after<'a>(tip: Height, blocks: impl DoubleEndedIterator<Item = &'a CertifiedBlock>) -> Option<Height> {
+    let mut heights = blocks.map(|(block, _)| block.header.height);
     let next = heights.find(|height| Some(*height) == tip.next())?;
     Some(heights.next_back().unwrap_or(next))
 }

@@ -13,6 +13,7 @@ use std::{
     thread,
 };
 
+use bytes::Bytes;
 use plenary_core::{RawRecord, RecordError, VerifiedRecord};
 use tokio::sync::Notify;
 
@@ -35,14 +36,14 @@ type Verified = Result<VerifiedRecord, RecordError>;
 
 /// Files, and what they have come to so far.
 pub(crate) struct Batch {
-    files: Vec<(Vec<u8>, OnceLock<Verified>)>,
+    files: Vec<(Bytes, OnceLock<Verified>)>,
     /// The first file that nobody has taken.
     next: AtomicUsize,
 }
 
 impl Batch {
-    pub(crate) fn of(files: impl IntoIterator<Item = Vec<u8>>) -> Arc<Self> {
-        let files = files.into_iter().map(|bytes| (bytes, OnceLock::new())).collect();
+    pub(crate) fn of(files: impl IntoIterator<Item = impl Into<Bytes>>) -> Arc<Self> {
+        let files = files.into_iter().map(|bytes| (bytes.into(), OnceLock::new())).collect();
         Arc::new(Self { files, next: AtomicUsize::new(0) })
     }
 
