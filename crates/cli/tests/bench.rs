@@ -35,6 +35,7 @@ fn the_benchmark_measures_and_cleans_up() {
         "/limit/verified_per_core_second",
         "/limit/records_per_second",
         "/saturation/records_per_second",
+        "/saturation/verified_per_core_second",
         "/saturation/blocks",
         "/saturation/cpu_us_per_record",
         "/saturation/stage_us_per_record/execute",

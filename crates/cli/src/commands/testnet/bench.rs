@@ -11,6 +11,7 @@ use std::{
 };
 
 pub mod figures;
+pub mod gauge;
 pub mod group;
 pub mod host;
 pub mod latency;
@@ -59,7 +60,7 @@ pub fn run(args: &BenchArgs, kept: Option<&Path>, machine: &Machine, screen: &mu
     let home = earlier.as_ref().map_or_else(|| make_home(kept), |network| Ok(network.home().to_owned()))?;
     let host = Host::of(&home)?;
     screen.say("measuring how many signatures a core verifies");
-    let verified = host::verified_per_second()?;
+    let verified = gauge::verified_per_second()?;
     let network = match earlier {
         Some(network) => network,
         None => {
@@ -147,17 +148,20 @@ impl Bench<'_> {
             growth.push(load.saturate().await?);
         }
         let (last, memory_peak_mib) = (growth.last().unwrap_or(&saturation), load.nodes()?.memory_peak_mib()?);
+        let meanwhile = Limit::new(saturation.verified_per_core_second, &self.host, network.names().len());
         Ok(Figures {
             host: self.host,
             program: Program::this(),
             setting: Setting { validators: network.names().len(), batch: args.batch, in_flight: args.in_flight },
             record,
             ratio: figures::ratio(saturation.records_per_second, self.limit.records_per_second),
+            ratio_meanwhile: figures::ratio(saturation.records_per_second, meanwhile.records_per_second),
             limit: self.limit,
             trials: trials::run(&mut load, (last.records_per_second, &called), screen).await?,
             crowd,
             memory_peak_mib,
-            growth_ratio: figures::growth_ratio(&saturation, &growth),
+            growth_ratio: figures::growth_ratio(&saturation, &growth, |_| 1.0),
+            growth_ratio_verified: figures::growth_ratio(&saturation, &growth, Saturation::pace),
             saturation,
             latency: vec![calm, brisk, batched],
             growth,

@@ -25,6 +25,8 @@ pub struct Figures {
     pub saturation: Saturation,
     /// Committed records as a part of the limit.
     pub ratio: f64,
+    /// The same of the limit as it was while they flowed.
+    pub ratio_meanwhile: f64,
     /// How long records took.
     pub latency: Vec<Latency>,
     /// What it cost that the group grew, after those measurements.
@@ -33,6 +35,8 @@ pub struct Figures {
     pub memory_peak_mib: u64,
     /// The cost of a record in the last quarter of the growth, as a part of that at saturation before.
     pub growth_ratio: Option<f64>,
+    /// The same with each cost counted in the verifications of its own time.
+    pub growth_ratio_verified: Option<f64>,
     /// The saturation, one stretch after the other, where the ledger was to grow to a size.
     pub growth: Vec<Saturation>,
     /// The further measurements that were asked for.
@@ -168,6 +172,8 @@ pub struct Saturation {
     pub seconds: f64,
     /// Records that were committed meanwhile.
     pub records: u64,
+    /// Signatures that one core verified in a second of its time meanwhile.
+    pub verified_per_core_second: u64,
     /// Blocks that held them.
     pub blocks: u64,
     /// Processor time of all validators together for one record, in microseconds.
@@ -294,6 +300,7 @@ impl Figures {
                 ),
             ),
             ("", format!("{ratio} of the limit; {} records turned away and sent again", saturation.turned_away)),
+            ("", self.meanwhile()),
             (
                 "cost",
                 format!(
@@ -323,6 +330,11 @@ impl Figures {
         text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
     }
 
+    fn meanwhile(&self) -> String {
+        let (ratio, verified) = (self.ratio_meanwhile, self.saturation.verified_per_core_second);
+        format!("{ratio} of the limit as it was meanwhile: {verified} strict verifications/s and core")
+    }
+
     /// What a record cost as the ledger and the group grew; nothing if they were not to.
     fn grown(&self) -> String {
         let Crowd { participants, organisations, enrolments, positions } = &self.crowd;
@@ -339,7 +351,10 @@ impl Figures {
             .chain(self.growth.iter().filter_map(stretch));
         let ratio = self
             .growth_ratio
-            .map(|ratio| format!("; in the last quarter a record costs {ratio} of the first"))
+            .zip(self.growth_ratio_verified)
+            .map(|(us, verified)| {
+                format!("; in the last quarter a record costs {us} of the first, {verified} in verifications")
+            })
             .unwrap_or_default();
         format!(
             "growth      {participants} participants, {organisations} organisations; at most {} MiB{ratio}\n{}",
@@ -371,6 +386,11 @@ impl Settled {
 }
 
 impl Saturation {
+    /// How fast the machine was meanwhile: the verifications of a core in a microsecond.
+    pub fn pace(&self) -> f64 {
+        real(self.verified_per_core_second) / 1e6
+    }
+
     fn stages(&self) -> String {
         let counted: String = self.stage_us_per_record.iter().map(|(stage, us)| format!("{stage} {us}, ")).collect();
         format!(
@@ -393,6 +413,8 @@ impl Trials {
         if let Some(Overload { due_per_second: due, sent_per_second: sent, taken, drained_ms, after }) = &self.overload
         {
             lines.push(format!("overload    {}, with {due} due and {sent} sent\n", rate(taken.records_per_second)));
+            let share = |it: &Saturation| real(it.records_per_second) / it.pace();
+            lines.push(format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(usual)));
             let (before, meanwhile) = (usual.memory_mib, taken.memory());
             lines.push(format!("            {before} MiB before, then {meanwhile}\n"));
             let Latency { p50_ms, p99_ms, .. } = after;
@@ -435,11 +457,14 @@ impl Pages {
 /// What a record cost in the last quarter of `growth`, as a part of what it cost at `first`.
 ///
 /// One stretch would not do: the store merges its files in some of them and not in others.
-pub fn growth_ratio(first: &Saturation, growth: &[Saturation]) -> Option<f64> {
-    let last = || growth.iter().rev().take(growth.len().div_ceil(4)).filter_map(|stretch| stretch.settled);
-    let records = last().map(|stretch| stretch.records).reduce(u64::saturating_add)?;
-    let us: f64 = last().map(|stretch| stretch.cpu_us_per_record * real(stretch.records)).sum();
-    Some((us / real(records.max(1)) / first.settled?.cpu_us_per_record.max(1.0) * 100.0).round() / 100.0)
+/// Each cost is multiplied by the `weight` of its stretch.
+pub fn growth_ratio(first: &Saturation, growth: &[Saturation], weight: fn(&Saturation) -> f64) -> Option<f64> {
+    let cost = |it: &Saturation| it.settled.map(|settled| (settled.records, settled.cpu_us_per_record * weight(it)));
+    let last = || growth.iter().rev().take(growth.len().div_ceil(4)).filter_map(cost);
+    let records = last().map(|(records, _)| records).reduce(u64::saturating_add)?;
+    let all: f64 = last().map(|(records, cost)| cost * real(records)).sum();
+    let (_, first) = cost(first).filter(|(_, cost)| 0.0 < *cost)?;
+    Some((all / real(records.max(1)) / first * 100.0).round() / 100.0)
 }
 
 /// A time in whole milliseconds.

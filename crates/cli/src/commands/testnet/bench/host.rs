@@ -1,21 +1,10 @@
 //! The machine, and the processor time of its processes, from Linux's `/proc`.
 
-use std::{fs, hint, path::Path, thread};
+use std::{fs, path::Path, thread};
 
-use ed25519_dalek::{Signer as _, SigningKey};
-use plenary_core::Digest;
 use serde::Serialize;
 
 use crate::problem::Problem;
-
-/// Bytes of a message that is verified.
-const MESSAGE_BYTES: usize = 300;
-
-/// How many keys sign.
-const KEYS: u16 = 256;
-
-/// How long signatures are verified, in nanoseconds of the core's time.
-const VERIFY_NS: u64 = 1_000_000_000;
 
 /// Microseconds of a tick in `/proc/PID/stat`, which Linux fixes at a hundredth of a second.
 const TICK_US: u64 = 10_000;
@@ -53,30 +42,6 @@ impl Host {
             load: first("/proc/loadavg")?.unwrap_or_else(unknown),
         })
     }
-}
-
-/// How many signatures a core verifies strictly in a second of its time.
-pub fn verified_per_second() -> Result<u64, Problem> {
-    let signed: Vec<_> = (0..KEYS)
-        .map(|number| {
-            let secret = SigningKey::from_bytes(Digest::of(&number.to_be_bytes()).as_bytes());
-            let message: Vec<u8> = number.to_be_bytes().into_iter().cycle().take(MESSAGE_BYTES).collect();
-            let signature = secret.sign(&message);
-            (secret.verifying_key(), message, signature)
-        })
-        .collect();
-    let begun = thread_ns()?;
-    let (mut verified, mut spent) = (0_u64, 0);
-    while spent < VERIFY_NS {
-        for (key, message, signature) in &signed {
-            let result = hint::black_box(key).verify_strict(message, signature);
-            result.map_err(|_| Problem::Defect("a signature of the benchmark does not verify"))?;
-            verified = verified.saturating_add(1);
-        }
-        spent = thread_ns()?.saturating_sub(begun);
-    }
-    let per_second = u128::from(verified).saturating_mul(1_000_000_000).checked_div(u128::from(spent));
-    Ok(per_second.and_then(|rate| u64::try_from(rate).ok()).unwrap_or_default())
 }
 
 /// Processor time that a process has used, in microseconds.

@@ -203,6 +203,7 @@ impl Mark {
             ledger_records: later.records,
             memory_mib: later.memory_mib,
             gap_ms: 0,
+            verified_per_core_second: 0,
             memory_each_second_mib: Vec::new(),
             settled: None,
             records_per_second: u64::try_from(per_second).unwrap_or_default(),

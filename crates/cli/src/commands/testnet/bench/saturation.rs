@@ -20,6 +20,7 @@ use tokio::{
 
 use super::{
     figures::{Saturation, ms},
+    gauge::Gauge,
     nodes::{Nodes, REST_WITHIN, late},
     workload::count,
 };
@@ -122,7 +123,7 @@ impl SaturationRun {
                 memory_each_second_mib.push(nodes.memory_mib()?);
             }
             if begun.is_none() && WARM_UP <= start.elapsed() {
-                begun = Some(nodes.mark().await?);
+                begun = Some((nodes.mark().await?, Gauge::start()));
                 (last.1, gap) = (Instant::now(), Duration::ZERO);
                 event().await?;
             }
@@ -143,11 +144,12 @@ impl SaturationRun {
             }
         }
         let ended = nodes.mark().await?;
-        let begun = begun.ok_or(Problem::Defect("the network did not answer while it was to be measured"))?;
+        let (begun, gauge) = begun.ok_or(Problem::Defect("the network did not answer while it was to be measured"))?;
+        let verified_per_core_second = gauge.read()?;
         pumps.shutdown().await;
         let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
         let measured = begun.until(&ended, flow.turned_away.load(Ordering::Relaxed));
-        Ok(Some((Saturation { gap_ms: ms(gap), memory_each_second_mib, ..measured }, unsent)))
+        Ok(Some((Saturation { gap_ms: ms(gap), verified_per_core_second, memory_each_second_mib, ..measured }, unsent)))
     }
 }
 
