@@ -89,11 +89,7 @@ impl Network {
         }
         for name in names {
             network.until_ready(name).await;
-            // All of them, since a test may kill one that a quorum does without.
-            let client = network.client(name);
-            let others = names.len() - 1;
-            let reaches_all = async || client.peers().await.is_ok_and(|peers| peers.len() == others);
-            network.until(&format!("{name} reaches all others"), reaches_all).await;
+            network.until_connected(name).await;
         }
         drop(turn);
         network
@@ -150,6 +146,13 @@ impl Network {
     pub(crate) async fn until_ready(&self, name: &str) {
         let client = self.client(name);
         self.until(&format!("{name} is ready"), async || client.health().await.is_ok_and(|health| health.ready)).await;
+    }
+
+    /// Waits until a node reaches all others, so that a test may kill one that a quorum does without.
+    pub(crate) async fn until_connected(&self, name: &str) {
+        let (client, others) = (self.client(name), self.testnet.names().len() - 1);
+        let reaches_all = async || client.peers().await.is_ok_and(|peers| peers.len() == others);
+        self.until(&format!("{name} reaches all others"), reaches_all).await;
     }
 
     /// Waits until `so` is true, while all nodes run.

@@ -223,6 +223,7 @@ async fn what_was_corrected_goes_and_what_was_cut_off_is_said() {
 
     // Who is started again finds nothing more to do, and says nothing twice; nor does a node that is entrusted
     // later, with a vault that never held anything, but it takes nothing in that was erased before.
+    office.network.until_connected(ASKED).await;
     office.network.kill(LATER);
     office::entrust(&office.network, LATER, "tsb");
     office.put_in_force(LATER, "tsb", "secretariat");
@@ -235,7 +236,6 @@ async fn what_was_corrected_goes_and_what_was_cut_off_is_said() {
     let tombstone = office.vault(LATER).join("erased").join(format!("{GROUP}.{}", person.pid));
     office.network.until("the later node knows what was erased", async || tombstone.exists()).await;
     // What it does hold it erases; what it had to say of the first person would have come with that.
-    office.network.until_ready(ASKED).await;
     let somebody = office.enrol(&[("name", "Somebody Synthetic")]).await;
     office.import(LATER, &somebody).await;
     somebody.delete_files();
@@ -266,7 +266,6 @@ async fn nodes_that_are_killed_while_they_erase_come_to_an_end() {
         person.delete_files();
     }
     for person in &people {
-        office.network.until_ready(ASKED).await;
         office.ask_to_erase(person).await;
         let node = ENTITLED[random.below(ENTITLED.len())].0;
         tokio::time::sleep(Duration::from_millis(random.between(0, 300))).await;

@@ -12,7 +12,10 @@ use plenary_cli::{client::keyfile::KeyFile, commands::testnet::network::VALIDATO
 use plenary_core::{commitment::Disclosure, hash::Digest, signature::MemberKey, time::Date};
 use plenary_node::config;
 use plenary_procedure::{state::IdentityField, values::Text};
-use plenary_rpc::answer::{ErasureLine, Participant, SubmissionState};
+use plenary_rpc::{
+    answer::{ErasureLine, Participant, SubmissionState},
+    client::ClientError,
+};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -31,6 +34,9 @@ pub(crate) const ENTITLED: [(&str, &str); 2] = [("secretariat", "tsb"), ("operat
 
 /// The node that is asked; it is not stopped.
 pub(crate) const ASKED: &str = "regulator-b";
+
+/// The refusals whose remedy is to send the record again.
+const PASSING: [&str; 2] = ["no_quorum", "node_syncing"];
 
 /// The network, and a folder for what is on the desk.
 pub(crate) struct Office {
@@ -152,8 +158,15 @@ impl Office {
         let mut record = author.record_of(record_type, body);
         record.group = Some(name(GROUP));
         let file = author.file(&record);
-        let sent = self.network.client(ASKED).submit(&file, PATIENCE).await;
-        let sent = sent.unwrap_or_else(|error| panic!("{record_type}: {error:?}"));
+        let sent = loop {
+            match self.network.client(ASKED).submit(&file, PATIENCE).await {
+                // A node says that it is ready until it has noticed that another was killed.
+                Err(ClientError::Refused { data, .. }) if PASSING.contains(&data.reason.as_str()) => {
+                    self.network.until_ready(ASKED).await;
+                }
+                sent => break sent.unwrap_or_else(|error| panic!("{record_type}: {error:?}")),
+            }
+        };
         assert_eq!(sent.state, SubmissionState::Final, "{record_type}");
         sent.id.0
     }
