@@ -21,6 +21,7 @@ use plenary_node::{
     error::NodeError,
     home::{Home, HomeError, journal::JournalFile, keyfile},
 };
+use rustix::process::{Pid, Signal, kill_process};
 use tokio::time::sleep;
 
 use crate::{
@@ -216,7 +217,7 @@ impl Testnet {
     pub async fn stop<'a>(&self, names: &'a [String]) -> Result<Vec<(&'a str, bool)>, Problem> {
         let mut stopped = Vec::new();
         for name in names {
-            stopped.push((name.as_str(), self.signal(name, "-TERM")?));
+            stopped.push((name.as_str(), self.signal(name, Signal::TERM)?));
         }
         for name in names {
             self.await_end(name).await?;
@@ -226,19 +227,16 @@ impl Testnet {
 
     /// Ends a node without a warning.
     pub async fn kill(&self, name: &str) -> Result<(), Problem> {
-        self.signal(name, "-KILL")?;
+        self.signal(name, Signal::KILL)?;
         self.await_end(name).await
     }
 
-    fn signal(&self, name: &str, signal: &str) -> Result<bool, Problem> {
+    fn signal(&self, name: &str, signal: Signal) -> Result<bool, Problem> {
         self.check_name(name)?;
         let Process::Running(pid) = self.process(name) else { return Ok(false) };
-        // The shell's own command: the program of that name is not on every machine.
-        let shell = Command::new("sh")
-            .args(["-c", "kill \"$0\" \"$1\"", signal, &pid.to_string()])
-            .stderr(Stdio::null())
-            .status();
-        shell.map_err(io_of(Path::new("sh")))?;
+        let process = i32::try_from(pid).ok().and_then(Pid::from_raw);
+        // It may have ended just now; if it goes on, that is told when its end is waited for.
+        process.and_then(|process| kill_process(process, signal).ok());
         Ok(true)
     }
 
