@@ -210,6 +210,7 @@ fn start_tasks(
     let attestations =
         entrusted.attestor.map(|attestor| Attestations::new(attestor, Arc::clone(documents), node.clone()));
     let mut tasks = JoinSet::new();
+    tasks.spawn(learn_keys(Arc::clone(shared)));
     let maintenance = DocumentMaintenance::new(Arc::clone(documents), node.clone(), attestations);
     tasks.spawn(maintenance.run(Arc::clone(&exchange), stop.clone()));
     tasks.spawn(PendingSync::new(Arc::clone(documents), Arc::clone(&exchange), node.clone()).run());
@@ -224,6 +225,15 @@ fn start_tasks(
         tasks.spawn(supervisor.accompany(Arc::clone(shared), stop.clone()));
     }
     tasks
+}
+
+/// Has the store read which records and subjects there are, until it is done or this is dropped.
+async fn learn_keys(shared: Arc<Shared>) {
+    let (wanted, _waiting) = oneshot::channel::<()>();
+    let learning = tokio::task::spawn_blocking(move || shared.store.learn_keys(|| !wanted.is_closed()));
+    if let Ok(Err(error)) = learning.await {
+        warn!(%error, "the store cannot be read through: check it with plenary verify home");
+    }
 }
 
 /// The network's own thread, so that no vote waits for a member's request, and its tasks wake no other thread.

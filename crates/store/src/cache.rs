@@ -1,16 +1,15 @@
-//! What executing a block asks for again and again: most records read the same group, rule set, meeting and people, and
-//! each is looked for in the ledger when it arrives, and whenever it is judged.
+//! What executing a block asks for again and again: most records read the same group, rule set, meeting and people.
 //!
 //! Nothing comes in but what was read from the disk, and a block that is committed takes out what it changes. So no
 //! proposal leaves a trace here, and a node that has run for long reads what one reads that has just started.
-#![expect(clippy::disallowed_types, reason = "these tables are looked into, and never walked")]
+#![expect(clippy::disallowed_types, reason = "the table is looked into, and never walked")]
 
 use std::{
-    collections::{BTreeMap, HashMap, HashSet},
+    collections::{BTreeMap, HashMap},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use plenary_core::{BlockId, Digest, Subject};
+use plenary_core::{BlockId, Digest, Subject, record::id_of};
 use plenary_procedure::{
     execute::{Delta, ReadEntry, Slot},
     state::SubjectState,
@@ -24,9 +23,6 @@ const BYTES_MAX: usize = 12 << 20;
 /// The same for entries: those of the rule sets, which every record cites, and what a few others refer to.
 const ENTRIES_MAX: usize = 32;
 
-/// The same for ids that the ledger has no record of: more than wait for a block.
-const UNTAKEN_MAX: usize = 24_000;
-
 pub(crate) struct Cache(Mutex<Memory>);
 
 struct Memory {
@@ -34,15 +30,14 @@ struct Memory {
     after: BlockId,
     subjects: HashMap<Subject, Option<StoredSubject>>,
     bytes: usize,
-    untaken: HashSet<Digest>,
-    /// By their indexes; they never change.
-    entries: BTreeMap<u64, Arc<ReadEntry>>,
+    /// By their indexes, each with its record's id; they never change.
+    entries: BTreeMap<u64, (Digest, Arc<ReadEntry>)>,
 }
 
 impl Cache {
     pub(crate) fn new(after: BlockId) -> Self {
-        let (subjects, untaken, entries) = Default::default();
-        Self(Mutex::new(Memory { after, subjects, bytes: 0, untaken, entries }))
+        let (subjects, entries) = Default::default();
+        Self(Mutex::new(Memory { after, subjects, bytes: 0, entries }))
     }
 
     /// The state of `subject` after `block`; `read` gets it from the disk, with its encoded length.
@@ -78,41 +73,27 @@ impl Cache {
         known.map_or_else(read, Ok)
     }
 
-    /// Where the record `id` stands after `block`; `read` gets that from the disk.
-    pub(crate) fn record_index<E>(
-        &self,
-        (block, id): (BlockId, &Digest),
-        read: impl FnOnce() -> Result<Option<u64>, E>,
-    ) -> Result<Option<u64>, E> {
-        if self.after(block).is_some_and(|memory| memory.untaken.contains(id)) {
-            return Ok(None);
-        }
-        let index = read()?;
-        // The next block may have been committed meanwhile, with this record.
-        if let Some(mut memory) = self.after(block).filter(|_| index.is_none()) {
-            if UNTAKEN_MAX <= memory.untaken.len() {
-                memory.untaken.clear();
-            }
-            memory.untaken.insert(*id);
-        }
-        Ok(index)
+    /// Where the record `id` stands, if its entry is here.
+    pub(crate) fn record_index(&self, id: &Digest) -> Option<u64> {
+        self.lock().entries.iter().find(|(_, (of, _))| of == id).map(|(index, _)| *index)
     }
 
     /// The entry at `index`, which is within the log; `read` gets it from the disk.
     pub(crate) fn entry<E>(
         &self,
         index: u64,
-        read: impl FnOnce() -> Result<Option<Arc<ReadEntry>>, E>,
+        read: impl FnOnce() -> Result<Option<Vec<u8>>, E>,
     ) -> Result<Option<Arc<ReadEntry>>, E> {
-        if let Some(known) = self.lock().entries.get(&index) {
+        if let Some((_, known)) = self.lock().entries.get(&index) {
             return Ok(Some(Arc::clone(known)));
         }
-        let (entry, mut memory) = (read()?, self.lock());
+        let found = read()?.and_then(|bytes| Some((id_of(&bytes), Arc::new(ReadEntry::of(&bytes)?))));
+        let mut memory = self.lock();
         if ENTRIES_MAX <= memory.entries.len() {
             memory.entries.clear();
         }
-        memory.entries.extend(entry.clone().map(|entry| (index, entry)));
-        Ok(entry)
+        memory.entries.extend(found.clone().map(|found| (index, found)));
+        Ok(found.map(|(_, entry)| entry))
     }
 
     /// The next block is written.
@@ -120,9 +101,6 @@ impl Cache {
         let mut memory = self.lock();
         for subject in delta.slots.keys() {
             memory.subjects.remove(subject);
-        }
-        for id in delta.records.keys() {
-            memory.untaken.remove(id);
         }
         memory.after = delta.head.block;
     }

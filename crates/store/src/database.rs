@@ -15,6 +15,7 @@ use rocksdb::{
 
 use crate::{
     error::{Cause, Error, Fault},
+    key_filter::{FILTERED, KeyFilter},
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
     unpacked::RecentPacks,
@@ -51,6 +52,7 @@ pub(crate) struct Database {
     path: PathBuf,
     failed: AtomicBool,
     packs: RecentPacks,
+    keys: KeyFilter,
 }
 
 impl Database {
@@ -71,6 +73,7 @@ impl Database {
         options.create_missing_column_families(true);
         options.set_error_if_exists(true);
         let database = Self::start(path, &options)?;
+        database.keys.set_whole();
         // Or a power cut may take the directory itself.
         let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or_else(|| Path::new("."));
         File::open(parent).and_then(|parent| parent.sync_all()).map_err(|error| read_error(path, &error))?;
@@ -115,8 +118,7 @@ impl Database {
         }
         let (options, columns) = (settings::database(), settings::read_columns(columns));
         let db = DB::open_cf_descriptors_read_only(&options, path, columns, false);
-        let db = db.map_err(|error| open_error(path, &error))?;
-        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false), packs: RecentPacks::default() })
+        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path))
     }
 
     /// The directory.
@@ -141,6 +143,7 @@ impl Database {
         let bytes = changes.iter().map(|Change(_, bytes)| bytes.len().saturating_add(CHANGE_BYTES)).sum();
         let (mut batch, mut stored) = (WriteBatch::with_capacity_bytes(bytes), Vec::new());
         for Change(key, bytes) in changes {
+            self.keys.add(key.column(), key.bytes());
             value::with_checksum(key, bytes, &mut stored);
             batch.put_cf(self.column(key.column())?, key.bytes(), &stored);
         }
@@ -149,6 +152,24 @@ impl Database {
             Durability::Later => self.db.write(batch),
         };
         written.map_err(|error| self.fail(&error))
+    }
+
+    /// Lets the filter learn the keys that are stored, for as long as it `goes_on`; it is asked once it has them all.
+    pub(crate) fn learn_keys(&self, goes_on: impl Fn() -> bool) -> Result<(), Error> {
+        for column in FILTERED {
+            let mut keys = self.db.raw_iterator_cf_opt(self.column(column)?, settings::walk_once());
+            keys.seek_to_first();
+            while let Some(key) = keys.key() {
+                if !goes_on() {
+                    return Ok(());
+                }
+                self.keys.add(column, key);
+                keys.next();
+            }
+            keys.status().map_err(|error| self.read_error(&Key::found(column, &[]), &error))?;
+        }
+        self.keys.set_whole();
+        Ok(())
     }
 
     /// Waits until all that was written is on the disk.
@@ -172,9 +193,20 @@ impl Database {
     }
 
     fn start(path: &Path, options: &Options) -> Result<Self, Error> {
-        let db =
-            DB::open_cf_descriptors(options, path, settings::columns()).map_err(|error| open_error(path, &error))?;
-        Ok(Self { db, path: path.to_owned(), failed: AtomicBool::new(false), packs: RecentPacks::default() })
+        let db = DB::open_cf_descriptors(options, path, settings::columns());
+        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path))
+    }
+
+    fn of(db: DB, path: &Path) -> Self {
+        let (failed, packs) = Default::default();
+        Self { db, path: path.to_owned(), failed, packs, keys: KeyFilter::new() }
+    }
+
+    fn read_error(&self, key: &Key, error: &rocksdb::Error) -> Error {
+        if error.kind() == ErrorKind::Corruption {
+            return Error::corrupt(key, Fault::Unreadable);
+        }
+        Error::Read { path: self.path.clone(), cause: Cause::of(error) }
     }
 
     fn check_usable(&self) -> Result<(), Error> {
@@ -216,9 +248,12 @@ impl Reader<'_> {
     /// The value under `key`, if there is one.
     pub(crate) fn get<T>(&self, key: &Key, read: impl FnOnce(&[u8]) -> Option<T>) -> Result<Option<T>, Error> {
         self.database.check_usable()?;
+        if self.database.keys.excludes(key.column(), key.bytes()) {
+            return Ok(None);
+        }
         let column = self.database.column(key.column())?;
         let stored = self.database.db.get_pinned_cf_opt(column, key.bytes(), &self.lookups);
-        match stored.map_err(|error| self.read_error(key, &error))? {
+        match stored.map_err(|error| self.database.read_error(key, &error))? {
             Some(stored) => {
                 let value = read(value::checked(key, &stored)?);
                 value.map(Some).ok_or_else(|| Error::corrupt(key, Fault::Malformed))
@@ -269,18 +304,11 @@ impl Reader<'_> {
         self.database.check_usable()?;
         let steps = self.snapshot.iterator_cf_opt(self.database.column(column)?, options, mode);
         Ok(steps.map(move |step| {
-            let (key, stored) = step.map_err(|error| self.read_error(&Key::found(column, &[]), &error))?;
+            let (key, stored) = step.map_err(|error| self.database.read_error(&Key::found(column, &[]), &error))?;
             let key = Key::found(column, &key);
             let value = value::checked(&key, &stored)?.to_vec();
             Ok((key, value))
         }))
-    }
-
-    fn read_error(&self, key: &Key, error: &rocksdb::Error) -> Error {
-        if error.kind() == ErrorKind::Corruption {
-            return Error::corrupt(key, Fault::Unreadable);
-        }
-        Error::Read { path: self.database.path.clone(), cause: Cause::of(error) }
     }
 }
 

@@ -14,6 +14,7 @@ mod cache;
 mod database;
 mod earlier;
 mod error;
+mod key_filter;
 mod packs;
 mod page;
 mod pinned;

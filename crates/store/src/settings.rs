@@ -49,12 +49,6 @@ const SCATTERED_FILES: i32 = 8;
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
 const BLOOM_BITS: f64 = 10.0;
 
-/// The same for subjects: each new one is looked for in every file, and a block that is read in vain is unpacked too.
-const SUBJECT_BLOOM_BITS: f64 = 15.0;
-
-/// The part of such a buffer that its filter takes.
-const BUFFER_FILTER_SHARE: f64 = 0.01;
-
 /// Blocks of text, in bytes: compress well.
 const TEXT_BLOCK_BYTES: usize = 16 << 10;
 
@@ -115,7 +109,7 @@ fn settings(column: Column, cache: &Cache) -> Options {
     let mut table = BlockBasedOptions::default();
     table.set_block_cache(cache);
     table.set_block_size(block_bytes);
-    table.set_bloom_filter(if column == Column::Subjects { SUBJECT_BLOOM_BITS } else { BLOOM_BITS }, false);
+    table.set_bloom_filter(BLOOM_BITS, false);
     // Otherwise indexes and filters grow outside the cache, without a bound.
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
@@ -132,11 +126,6 @@ fn settings(column: Column, cache: &Cache) -> Options {
         options.set_compaction_style(DBCompactionStyle::Universal);
         options.set_level_zero_file_num_compaction_trigger(SCATTERED_FILES);
     }
-    // Each new record, and each new subject, is looked for before it is there.
-    if [Column::Records, Column::Subjects].contains(&column) {
-        options.set_memtable_whole_key_filtering(true);
-        options.set_memtable_prefix_bloom_ratio(BUFFER_FILTER_SHARE);
-    }
     options
 }
 
@@ -144,6 +133,14 @@ fn settings(column: Column, cache: &Cache) -> Options {
 pub(crate) fn walk(column: Column) -> ReadOptions {
     let mut options = ReadOptions::default();
     options.fill_cache(column != Column::Entries);
+    options.set_total_order_seek(true);
+    options
+}
+
+/// How a column is walked of which nothing is wanted again.
+pub(crate) fn walk_once() -> ReadOptions {
+    let mut options = ReadOptions::default();
+    options.fill_cache(false);
     options.set_total_order_seek(true);
     options
 }

@@ -129,6 +129,12 @@ impl Store {
         Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.cache))
     }
 
+    /// Reads which records and subjects there are, for as long as it `goes_on`. Once it has read them all, to look for
+    /// one that is not there takes no visit to the database. Blocks may be committed meanwhile.
+    pub fn learn_keys(&self, goes_on: impl Fn() -> bool) -> Result<(), Error> {
+        self.database.learn_keys(goes_on)
+    }
+
     /// The ledger as it is now, to be kept while its head is cosigned.
     pub fn pin(&self) -> Result<PinnedView, Error> {
         PinnedView::take(&self.database)

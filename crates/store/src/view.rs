@@ -347,10 +347,10 @@ impl Base for View<'_> {
 
     fn record_index(&self, id: &Digest) -> Result<Option<u64>, Error> {
         self.reader.check_usable()?;
-        let read = || self.reader.get(&Key::record(id), value::read_number);
-        match self.cache {
-            Some(cache) => cache.record_index((self.head.block, id), read),
-            None => read(),
+        match self.cache.and_then(|cache| cache.record_index(id)) {
+            // It may have come after this view was taken.
+            Some(index) => Ok((index < self.head.log.size).then_some(index)),
+            None => self.reader.get(&Key::record(id), value::read_number),
         }
     }
 
@@ -360,10 +360,9 @@ impl Base for View<'_> {
     }
 
     fn shared_entry(&self, index: u64) -> Result<Option<Arc<ReadEntry>>, Error> {
-        let read = || Ok(self.entry(index)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new));
         match self.cache.filter(|_| index < self.head.log.size) {
-            Some(cache) => cache.entry(index, read),
-            None => read(),
+            Some(cache) => cache.entry(index, || self.entry(index)),
+            None => Ok(self.entry(index)?.and_then(|entry| ReadEntry::of(&entry)).map(Arc::new)),
         }
     }
 

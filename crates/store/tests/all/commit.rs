@@ -1,6 +1,7 @@
 //! A block is on the disk whole, or not at all.
 
 use std::{
+    cell::RefCell,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -235,6 +236,35 @@ fn what_was_looked_for_before_its_block_is_found_after_it() {
     }
 }
 
+/// The same of a node that has started again: before, while and after its store reads which keys it has.
+#[test]
+fn what_was_stored_before_a_start_is_found_however_far_the_keys_are_learnt() {
+    let directory = tempdir().unwrap();
+    let path = directory.path().join("ledger");
+    let deltas = RefCell::new(Vec::from_iter(commit_many(&found(&path), 6).into_iter().map(|(_, delta)| delta)));
+    let store = Store::open(&path).unwrap();
+    let check = || {
+        let view = store.view().unwrap();
+        for delta in deltas.borrow().iter() {
+            assert!(delta.records.iter().all(|(id, index)| view.record_index(id).unwrap() == Some(*index)));
+            assert!(delta.slots.keys().all(|subject| view.slot(subject).unwrap().is_some()));
+        }
+        assert_eq!(view.record_index(&Digest::of(b"no record")).unwrap(), None);
+    };
+    check();
+    store.learn_keys(|| false).unwrap();
+    check();
+    let grow = || {
+        let new = format!("fg-dlt/meeting/{}", deltas.borrow().len());
+        deltas.borrow_mut().push(commit(&store, &[&[&new]]).1);
+        check();
+        true
+    };
+    store.learn_keys(grow).unwrap();
+    grow();
+    assert!(12 < deltas.borrow().len(), "blocks were committed meanwhile");
+}
+
 #[test]
 fn an_entry_is_read_once_and_by_no_view_before_it() {
     let directory = tempdir().unwrap();
@@ -247,4 +277,6 @@ fn an_entry_is_read_once_and_by_no_view_before_it() {
     let [first, again] = [(); 2].map(|()| store.view().unwrap().shared_entry(delta.first).unwrap().unwrap());
     assert!(Arc::ptr_eq(&first, &again));
     assert!(before.shared_entry(delta.first).unwrap().is_none());
+    let indexes = [&before, &store.view().unwrap()].map(|view| view.record_index(&record.raw().id()).unwrap());
+    assert_eq!(indexes, [None, Some(delta.first)]);
 }
