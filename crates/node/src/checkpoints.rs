@@ -7,6 +7,7 @@
 //! its epoch demands. A cosigning key is deleted only when the closing checkpoint of
 //! its epoch stands in the ledger (`docs/decisions/0010-closing-checkpoints-are-records.md`).
 
+mod choice;
 pub(crate) mod closing;
 pub(crate) mod cosigning;
 pub(crate) mod witness_requests;
@@ -19,11 +20,12 @@ use std::{
 
 use plenary_core::{Checkpoint, Demand, Height, Moment, TreeHead, VerifiedRecord};
 use plenary_net::{Handle, PeerName, Topic};
-use plenary_procedure::execute::{Base as _, Head};
+use plenary_procedure::execute::Base as _;
 use plenary_store::PinnedView;
 use tracing::{debug, error};
 
 use self::{
+    choice::{Uncosigned, begins_stretch},
     closing::EpochClosing,
     cosigning::{CosignatureCollector, CosigningError, CosigningMessage},
     witnesses::{WitnessReply, Witnesses},
@@ -35,15 +37,6 @@ use crate::{
     shared::{Shared, stages::Stage},
     signer::Signer,
 };
-
-/// The first head in each such stretch of ledger time is cosigned at once.
-const STRETCH_MS: u64 = 250;
-
-/// So is every so-manyth, for a ledger whose time is not the clock's.
-const STRETCH_BLOCKS: u64 = 16;
-
-/// Any other head is cosigned once it has been the last for so long.
-const CALM_MS: u64 = 20;
 
 /// Heads that wait for their quorum.
 const AWAITED_MAX: usize = 4;
@@ -61,8 +54,7 @@ pub(crate) struct Checkpoints {
     early: Option<Checkpoint>,
     /// The last head that each other node has cosigned.
     cosigned: BTreeMap<PeerName, TreeHead>,
-    /// When the last block was committed, while its head is not cosigned.
-    uncosigned: Option<Moment>,
+    uncosigned: Option<Uncosigned>,
     /// The ledger at the heads that were chosen and have no checkpoint yet, the oldest first.
     awaited: VecDeque<PinnedView>,
 }
@@ -139,19 +131,18 @@ impl Checkpoints {
         if is_needed || parent.is_some_and(|parent| begins_stretch(parent, &here)) {
             return self.cosign(signer);
         }
-        self.uncosigned = Some(clock::now());
+        self.uncosigned = Some(Uncosigned { since: clock::now() });
         signer.note_head(here.log)
     }
 
-    /// When the last head is to be cosigned, unless another block comes first.
-    pub(crate) fn due(&self) -> Option<Moment> {
-        self.uncosigned.map(|since| since.plus_ms(CALM_MS))
+    /// When the last head is to be cosigned while so many records are `waiting`, unless another block comes first.
+    pub(crate) fn due(&self, waiting: usize) -> Option<Moment> {
+        self.uncosigned.map(|head| head.due(waiting))
     }
 
-    /// Cosigns it if that moment has come, or the clock was set back.
-    pub(crate) fn cosign_if_due(&mut self, signer: &mut Signer, now: Moment) -> Result<(), NodeError> {
-        let is_due = self.uncosigned.is_some_and(|since| now < since || since.plus_ms(CALM_MS) <= now);
-        if is_due { self.cosign(signer) } else { Ok(()) }
+    /// Cosigns it if that moment has come.
+    pub(crate) fn cosign_if_due(&mut self, signer: &mut Signer, waiting: usize, now: Moment) -> Result<(), NodeError> {
+        if self.uncosigned.is_some_and(|head| head.is_due(waiting, now)) { self.cosign(signer) } else { Ok(()) }
     }
 
     /// Cosigns the log's head, which has been committed, and says so.
@@ -320,9 +311,4 @@ impl Checkpoints {
         }
         self.witnesses.ask()
     }
-}
-
-/// Whether a head is one that all nodes cosign, however soon the next follows.
-fn begins_stretch(parent: Moment, head: &Head) -> bool {
-    parent.as_ms() / STRETCH_MS < head.time.as_ms() / STRETCH_MS || head.height.as_u64().is_multiple_of(STRETCH_BLOCKS)
 }

@@ -191,7 +191,8 @@ impl Node {
     async fn next(&self, sources: &mut Sources) -> Event {
         let now = clock::now();
         let Some(due) = self.timers.next(now) else { return Event::Wake };
-        let others = [self.gossip.due(), self.outlines.due(), self.pacing.due(), self.checkpoints.due()];
+        let others =
+            [self.gossip.due(), self.outlines.due(), self.pacing.due(), self.checkpoints.due(self.mempool.len())];
         let wake = others.into_iter().flatten().fold(due, Ord::min);
         // In no order, so that neither members nor other nodes can be kept from being heard.
         tokio::select! {
@@ -373,7 +374,7 @@ impl Node {
             self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
             self.inputs.push_back(Input::Wake);
         }
-        self.checkpoints.cosign_if_due(&mut self.signer, now)?;
+        self.checkpoints.cosign_if_due(&mut self.signer, self.mempool.len(), now)?;
         if self.timers.take_housekeeping(now) { self.keep_house() } else { Ok(()) }
     }
 
