@@ -2,7 +2,7 @@
 //!
 //! On the wire: four bytes of length, big endian, then so many bytes. The
 //! length is checked before anything is reserved for it, and what is reserved
-//! grows with what has arrived, never with what was claimed.
+//! is a step ahead of what has arrived, whatever was claimed.
 
 use std::{error, fmt, io};
 
@@ -13,6 +13,9 @@ use libp2p::{
 };
 
 use crate::limits::{EXCHANGE_STREAMS, REQUEST_BYTES, REQUEST_TIME, RESPONSE_BYTES};
+
+/// The room that is made at once for a frame: a message of records, and half of what Yamux keeps for any stream.
+const STEP_BYTES: usize = 128 << 10;
 
 /// The behaviour that runs the exchange.
 pub(crate) type Behaviour = request_response::Behaviour<Frames>;
@@ -92,19 +95,18 @@ impl Codec for Frames {
 pub(crate) async fn read_frame<T: AsyncRead + Unpin>(io: &mut T, limit: usize) -> io::Result<Vec<u8>> {
     let mut prefix = [0; 4];
     io.read_exact(&mut prefix).await?;
-    let length = u32::from_be_bytes(prefix);
-    if usize::try_from(length).map_or(true, |length| limit < length) {
-        return Err(io::Error::new(io::ErrorKind::InvalidData, TooLong));
-    }
+    let length = usize::try_from(u32::from_be_bytes(prefix)).ok().filter(|length| *length <= limit);
+    let length = length.ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, TooLong))?;
     let mut bytes = Vec::new();
     read_body(io, length, &mut bytes).await?;
     Ok(bytes)
 }
 
-async fn read_body<T: AsyncRead + Unpin>(io: &mut T, length: u32, bytes: &mut Vec<u8>) -> io::Result<()> {
-    let read = io.take(u64::from(length)).read_to_end(bytes).await?;
-    if u32::try_from(read) != Ok(length) {
-        return Err(io::ErrorKind::UnexpectedEof.into());
+async fn read_body<T: AsyncRead + Unpin>(io: &mut T, length: usize, bytes: &mut Vec<u8>) -> io::Result<()> {
+    while bytes.len() < length {
+        let arrived = bytes.len();
+        bytes.resize(length.min(arrived.saturating_add(STEP_BYTES)), 0);
+        io.read_exact(bytes.get_mut(arrived..).unwrap_or_default()).await?;
     }
     Ok(())
 }
@@ -136,17 +138,18 @@ mod tests {
         check(&[0, 0, 0, 3, 7, 8, 9], 2, Err(io::ErrorKind::InvalidData)).await;
         check(&[0, 0, 0, 2, 7], 2, Err(io::ErrorKind::UnexpectedEof)).await;
         check(&[0, 0, 0], 2, Err(io::ErrorKind::UnexpectedEof)).await;
+        let long = Vec::from_iter((0..=250).cycle().take(2 * STEP_BYTES + 1));
+        check(&[&[0, 4, 0, 1], long.as_slice(), &[9]].concat(), RESPONSE_BYTES, Ok(&long)).await;
         // Nine bytes that claim four gigabytes.
         check(&[255, 255, 255, 255, 1, 2, 3, 4, 5], RESPONSE_BYTES, Err(io::ErrorKind::InvalidData)).await;
     }
 
     #[tokio::test]
     async fn memory_follows_what_arrived_and_not_what_was_claimed() {
-        let length = u32::try_from(RESPONSE_BYTES).unwrap();
         let mut bytes = Vec::new();
-        let read = read_body(&mut Cursor::new([1; 5]), length, &mut bytes).await;
+        let read = read_body(&mut Cursor::new([1; 5]), RESPONSE_BYTES, &mut bytes).await;
         assert_eq!(read.map_err(|error| error.kind()), Err(io::ErrorKind::UnexpectedEof));
-        assert!(bytes.capacity() <= 1024, "{}", bytes.capacity());
+        assert!(bytes.capacity() <= STEP_BYTES, "{}", bytes.capacity());
     }
 
     #[tokio::test]
