@@ -4,10 +4,11 @@
 //! keys in files and agents (`ssh-ed25519`) and for hardware keys
 //! (`sk-ssh-ed25519@openssh.com`) alike. What browsers sign stands in `passkey`.
 
-use std::fmt;
+use std::{fmt, sync::LazyLock};
 
 use base64::{Engine as _, prelude::BASE64_STANDARD_NO_PAD};
 use ed25519_dalek::{SigningKey, VerifyingKey};
+use memchr::memmem::Finder;
 use sha2::{Digest as _, Sha256};
 use ssh_key::{
     Algorithm, HashAlg, LineEnding, PublicKey, Signature as RawSignature, SshSig,
@@ -261,7 +262,8 @@ impl Signature {
 
     /// Splits `text` after its first armoured signature.
     pub fn split(text: &str) -> Option<(&str, &str)> {
-        let at = memchr::memmem::find(text.as_bytes(), plain::END.as_bytes())?.checked_add(plain::END.len())?;
+        static END: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(plain::END));
+        let at = END.find(text.as_bytes())?.checked_add(plain::END.len())?;
         text.split_at_checked(at)
     }
 
