@@ -5,6 +5,7 @@
 //! `Event`. What it keeps in mind is in the parts of `Node`, each of which alone
 //! changes its own state.
 
+mod answers;
 pub(crate) mod beginning;
 pub(crate) mod block_messages;
 mod execution;

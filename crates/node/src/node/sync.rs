@@ -1,9 +1,6 @@
 //! Catching up: the certified blocks that this node asks others for, and those that others ask it for.
 
-use std::{
-    collections::{BTreeSet, VecDeque},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
 use plenary_consensus::CommitCertificate;
 use plenary_core::{Block, CodecError, Height};
@@ -13,15 +10,15 @@ use tracing::{debug, error};
 
 use crate::{
     clock,
-    node::block_messages::{Answer, Request},
+    node::{
+        answers::{Answers, Next},
+        block_messages::{Answer, Request},
+    },
     shared::Shared,
 };
 
 /// Requests for blocks that are answered at once: one of each peer.
 static ANSWERING: Semaphore = Semaphore::const_new(PEERS);
-
-/// Answers that wait for their turn. With one, nothing would be verified while the next is on its way.
-const AHEAD_MAX: usize = 2;
 
 /// A block that others have decided, and what makes it final.
 pub(crate) type CertifiedBlock = (Block, CommitCertificate);
@@ -36,14 +33,7 @@ pub(crate) struct BlockSync {
     search: PeerSearch,
     /// The request under way.
     asked: Option<(QueryId, PeerName)>,
-    /// The blocks of the last answer that the replica has not been told yet.
-    fetched: VecDeque<CertifiedBlock>,
-    /// The node whose answer is being worked off, and the last block before it.
-    answered: Option<(PeerName, Height)>,
-    /// The height of the block that the replica was told last.
-    told: Option<Height>,
-    /// The answers after that one, whose records are verified meanwhile.
-    ahead: VecDeque<(PeerName, Vec<CertifiedBlock>)>,
+    answers: Answers<CertifiedBlock>,
 }
 
 impl BlockSync {
@@ -56,10 +46,7 @@ impl BlockSync {
             connected: BTreeSet::new(),
             search: PeerSearch::default(),
             asked: None,
-            fetched: VecDeque::new(),
-            answered: None,
-            told: None,
-            ahead: VecDeque::new(),
+            answers: Answers::new(),
         }
     }
 
@@ -93,7 +80,7 @@ impl BlockSync {
 
     /// Whether blocks of another node's answer are being committed.
     pub(crate) const fn is_catching_up(&self) -> bool {
-        self.answered.is_some()
+        !self.answers.is_empty()
     }
 
     /// Takes note that this node has committed `height`.
@@ -104,50 +91,16 @@ impl BlockSync {
 
     /// The fetched block that follows on the last one here; the replica has dealt with the one before.
     pub(crate) fn next_block(&mut self) -> Option<CertifiedBlock> {
-        let tip = self.shared.store.head().height;
-        // After a block that was of no use, the rest of its answer is of none either.
-        let goes_on = self.told.take().is_none_or(|told| told <= tip);
-        let next = if goes_on { self.next_fetched(tip) } else { None };
-        self.told = next.as_ref().map(|(block, _)| block.header.height);
-        if next.is_none() {
-            self.finish_answer(tip);
-        }
-        next
-    }
-
-    /// Goes on with the next answer, and looks for another peer if the last one led no further.
-    fn finish_answer(&mut self, tip: Height) {
-        let Some((peer, before)) = self.answered.take() else { return };
-        self.fetched.clear();
-        if tip <= before {
-            debug!(%peer, "a peer sent no blocks, or none that can be used");
-            self.search.failed(peer);
-        } else {
-            self.search.served();
-        }
-        match self.ahead.pop_front_if(|(_, blocks)| last_after(tip, blocks.iter()).is_some()) {
-            Some((peer, blocks)) => self.begin_answer(peer, blocks),
-            // It is no fault of their senders' if the answer before them ended too early.
-            None => self.ahead.clear(),
+        match self.answers.next(self.shared.store.head().height)? {
+            Next::Block(block) => return Some(block),
+            Next::Served => self.search.served(),
+            Next::Failed(peer) => {
+                debug!(%peer, "a peer sent no blocks, or none that can be used");
+                self.search.failed(peer);
+            }
         }
         self.fetch();
-    }
-
-    fn begin_answer(&mut self, peer: PeerName, blocks: Vec<CertifiedBlock>) {
-        let tip = self.shared.store.head().height;
-        self.answered = Some((peer, tip));
-        self.fetched = blocks.into();
-        self.ask_ahead();
-    }
-
-    /// Has the next answer travel while those before it are worked off, if they follow on each other.
-    fn ask_ahead(&mut self) {
-        let tip = self.shared.store.head().height;
-        let reached = if self.fetched.is_empty() { Some(tip) } else { last_after(tip, self.fetched.iter()) };
-        let last = self.ahead.iter().fold(reached, |reached, (_, blocks)| last_after(reached?, blocks.iter()));
-        if let Some(last) = last.filter(|last| tip < *last && self.ahead.len() < AHEAD_MAX) {
-            self.ask_after(last);
-        }
+        None
     }
 
     /// Has a request for blocks answered beside the loop, since no vote shall wait while they are read.
@@ -169,18 +122,15 @@ impl BlockSync {
             return Ok(());
         }
         let blocks = Answer::decode(bytes).inspect_err(|_| self.search.failed(peer))?;
-        if self.is_catching_up() {
-            self.ahead.push_back((peer, blocks));
-            self.ask_ahead();
-        } else {
-            self.begin_answer(peer, blocks);
-        }
+        let blocks = blocks.into_iter().map(|certified| (certified.0.header.height, certified));
+        self.answers.add(peer, blocks, self.shared.store.head().height);
+        self.fetch();
         Ok(())
     }
 
     /// The fetched blocks that are still to come.
     pub(crate) fn fetched(&self) -> impl Iterator<Item = &Block> {
-        self.fetched.iter().chain(self.ahead.iter().flat_map(|(_, blocks)| blocks)).map(|(block, _)| block)
+        self.answers.blocks().map(|(block, _)| block)
     }
 
     /// Asks another peer after a request has failed.
@@ -192,21 +142,10 @@ impl BlockSync {
         }
     }
 
-    /// The fetched block after `tip`, if there is one.
-    fn next_fetched(&mut self, tip: Height) -> Option<CertifiedBlock> {
-        let wanted = tip.next()?;
-        while let Some((block, certificate)) = self.fetched.pop_front() {
-            if block.header.height == wanted {
-                return Some((block, certificate));
-            }
-        }
-        None
-    }
-
-    /// Asks a peer for the blocks that this node has not got, if there are any.
+    /// Asks a peer for the blocks that this node has not got; the next answer travels while others are worked off.
     fn fetch(&mut self) {
-        if !self.is_catching_up() {
-            self.ask_after(self.shared.store.head().height);
+        if let Some(height) = self.answers.wanted_after(self.shared.store.head().height) {
+            self.ask_after(height);
         }
         self.note_target();
     }
@@ -241,13 +180,6 @@ impl BlockSync {
     fn some_correct(&self) -> usize {
         self.shared.schedule().current.set.some_correct()
     }
-}
-
-/// The height that `blocks` lead to, if the one after `tip` is among them.
-fn last_after<'a>(tip: Height, blocks: impl DoubleEndedIterator<Item = &'a CertifiedBlock>) -> Option<Height> {
-    let mut heights = blocks.map(|(block, _)| block.header.height);
-    let next = heights.find(|height| Some(*height) == tip.next())?;
-    Some(heights.next_back().unwrap_or(next))
 }
 
 fn respond(shared: &Shared, net: &Handle, request: Request, id: RequestId) {
