@@ -47,6 +47,11 @@ fn the_benchmark_measures_and_cleans_up() {
     ] {
         assert!(number(pointer) > 0.0, "{pointer}: {figures}");
     }
+    for (ratio, pace) in [("/ratio", "/limit"), ("/ratio_meanwhile", "/saturation")] {
+        let limit = (number(&format!("{pace}/verified_per_core_second")) * number("/host/cores") / 4.0).floor();
+        let expected = number("/saturation/records_per_second") / limit;
+        assert!((number(ratio) - expected).abs() <= 0.005_1, "{ratio}: {figures}");
+    }
     assert_eq!(number("/setting/validators").to_bits(), 4.0_f64.to_bits());
     assert_eq!(number("/latency/0/rate").to_bits(), 20.0_f64.to_bits());
     assert_eq!([0, 1, 2].map(|row| figures["latency"][row]["batch"].as_u64()), [1, 1, 20].map(Some));
@@ -92,6 +97,9 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     ] {
         assert!(Some(0) < figures.pointer(pointer).and_then(Value::as_u64), "{pointer}: {figures}");
     }
+    let [due, before] = ["due_per_second", "before/records_per_second"]
+        .map(|figure| figures["overload"].pointer(&format!("/{figure}")).and_then(Value::as_u64).unwrap());
+    assert_eq!(due, 2 * before);
     let pages = figures["pages"]["first"].as_array().unwrap();
     assert!(pages.iter().all(|page| page[1].as_u64().unwrap() <= 150_000), "{pages:?}");
     for own in ["/me (chair)", "/acts/meeting.announce (secretariat)"] {

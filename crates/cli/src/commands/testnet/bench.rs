@@ -3,7 +3,8 @@
 //! The validators are processes, started as an operator starts them, with every
 //! check and every sync. Participants' records come to all of them through
 //! JSON-RPC: first few of them, then as many as the validators take, then seven
-//! tenths of that, singly and in batches. Then the group and the ledger may grow. The figures are shown; nothing decides whether they are good.
+//! tenths of that, in batches and singly. Then the group and the ledger may grow.
+//! The figures are shown; nothing decides whether they are good.
 
 use std::{
     fs,
@@ -132,10 +133,11 @@ impl Bench<'_> {
         let saturation = load.saturate().await?;
 
         let rate = (saturation.records_per_second.saturating_mul(7) / 10).max(1);
-        screen.say(&format!("sending {rate} records per second for {seconds} s"));
-        let brisk = load.steady((rate, 1), seconds).await?;
-        screen.say(&format!("sending as many for {seconds} s, {} in a call", args.batch));
+        screen.say(&format!("sending {rate} records per second for {seconds} s, {} in a call", args.batch));
         let batched = load.steady((rate, args.batch), seconds).await?;
+        // Last, since so many calls may be too many, and leave the nodes with work to catch up on.
+        screen.say(&format!("sending as many for {seconds} s, each in a call of its own"));
+        let brisk = load.steady((rate, 1), seconds).await?;
 
         let (crowd, called) = self.crowd(&mut load, screen).await?;
         let mut growth: Vec<Saturation> = Vec::new();
@@ -147,7 +149,7 @@ impl Bench<'_> {
             screen.say(&format!("the ledger has {size} records; sending more"));
             growth.push(load.saturate().await?);
         }
-        let (last, memory_peak_mib) = (growth.last().unwrap_or(&saturation), load.nodes()?.memory_peak_mib()?);
+        let memory_peak_mib = load.nodes()?.memory_peak_mib()?;
         let meanwhile = Limit::new(saturation.verified_per_core_second, &self.host, network.names().len());
         Ok(Figures {
             host: self.host,
@@ -157,7 +159,7 @@ impl Bench<'_> {
             ratio: figures::ratio(saturation.records_per_second, self.limit.records_per_second),
             ratio_meanwhile: figures::ratio(saturation.records_per_second, meanwhile.records_per_second),
             limit: self.limit,
-            trials: trials::run(&mut load, (last.records_per_second, &called), screen).await?,
+            trials: trials::run(&mut load, &called, screen).await?,
             crowd,
             memory_peak_mib,
             growth_ratio: figures::growth_ratio(&saturation, &growth, |_| 1.0),

@@ -88,6 +88,8 @@ pub struct Trials {
 /// What became of more records than the validators take.
 #[derive(Clone, Debug, Serialize)]
 pub struct Overload {
+    /// Saturation just before.
+    pub before: Saturation,
     /// The records that were due in a second.
     pub due_per_second: u64,
     /// Those that the nodes let be sent in one.
@@ -406,22 +408,27 @@ impl Saturation {
     }
 }
 
+impl Overload {
+    fn text(&self) -> String {
+        let Self { before, due_per_second: due, sent_per_second: sent, taken, drained_ms, after } = self;
+        let (rate, usual) = (taken.records_per_second, before.records_per_second);
+        let share = |it: &Saturation| real(it.records_per_second) / it.pace();
+        let Latency { p50_ms, p99_ms, .. } = after;
+        [
+            format!("overload    {rate} records/s, {} of the {usual} of saturation just before\n", ratio(rate, usual)),
+            format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
+            format!("            with {due} due and {sent} sent in a second\n"),
+            format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
+            format!("            nothing waits after {drained_ms} ms, then p50 {p50_ms} ms and p99 {p99_ms} ms\n"),
+        ]
+        .concat()
+    }
+}
+
 impl Trials {
     fn text(&self, usual: &Saturation) -> String {
         let rate = |rate: u64| format!("{rate} records/s, {} of saturation", ratio(rate, usual.records_per_second));
-        let mut lines = Vec::new();
-        if let Some(Overload { due_per_second: due, sent_per_second: sent, taken, drained_ms, after }) = &self.overload
-        {
-            lines.push(format!("overload    {}, with {due} due and {sent} sent\n", rate(taken.records_per_second)));
-            let share = |it: &Saturation| real(it.records_per_second) / it.pace();
-            lines.push(format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(usual)));
-            let (before, meanwhile) = (usual.memory_mib, taken.memory());
-            lines.push(format!("            {before} MiB before, then {meanwhile}\n"));
-            let Latency { p50_ms, p99_ms, .. } = after;
-            lines.push(format!(
-                "            nothing waits after {drained_ms} ms, then p50 {p50_ms} ms and p99 {p99_ms} ms\n"
-            ));
-        }
+        let mut lines = Vec::from_iter(self.overload.as_ref().map(Overload::text));
         lines.extend(
             self.dead
                 .iter()

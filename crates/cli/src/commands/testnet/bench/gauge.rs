@@ -11,8 +11,8 @@ use std::{
 
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 use plenary_core::Digest;
-use rustix::time::{ClockId, clock_gettime};
 
+use super::host::thread_time;
 use crate::problem::Problem;
 
 /// Bytes of a message that is verified.
@@ -104,8 +104,4 @@ fn lower<T>(places: usize, work: &mut dyn FnMut() -> T) -> T {
     };
     black_box(&room);
     done
-}
-
-fn thread_time() -> Duration {
-    Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).unwrap_or_default()
 }

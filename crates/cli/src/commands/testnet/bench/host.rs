@@ -1,7 +1,8 @@
 //! The machine, and the processor time of its processes, from Linux's `/proc`.
 
-use std::{fs, path::Path, thread};
+use std::{fs, path::Path, thread, time::Duration};
 
+use rustix::time::{ClockId, clock_gettime};
 use serde::Serialize;
 
 use crate::problem::Problem;
@@ -76,11 +77,9 @@ fn ticks(stat: &str) -> Option<u64> {
     user.checked_add(system)
 }
 
-/// Processor time that this thread has used, in nanoseconds.
-pub fn thread_ns() -> Result<u64, Problem> {
-    let text = read("/proc/thread-self/schedstat")?;
-    let first = text.split_whitespace().next().and_then(|number| number.parse().ok());
-    first.ok_or(Problem::Defect("the system tells the time of a thread in another form"))
+/// Processor time that this thread has used.
+pub fn thread_time() -> Duration {
+    Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).unwrap_or_default()
 }
 
 fn read(path: &str) -> Result<String, Problem> {

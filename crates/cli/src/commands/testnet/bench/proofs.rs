@@ -87,7 +87,7 @@ impl Weight {
             check_receipt(&bundle, anchor).verdict == Verdict::Verified
         };
         let first = receipts.first().ok_or(Problem::Defect("a log has no records"))?;
-        let Some(receipt_ns) = cost(&receipts, is_verified)? else { return Err(refused) };
+        let Some(receipt_ns) = cost(&receipts, is_verified) else { return Err(refused) };
 
         let subject = Subject::parse(SUBJECT).ok_or(Problem::Defect("a subject has no name"))?;
         let dossier = log.dossier(&subject, &checkpoint)?;
@@ -95,7 +95,7 @@ impl Weight {
             let report = check_dossier(&DossierBundle { dossier, files: &[], since: None }, anchor);
             report.report.verdict == Verdict::Verified
         };
-        let Some(dossier_ns) = cost(std::slice::from_ref(&dossier), check)? else { return Err(refused) };
+        let Some(dossier_ns) = cost(std::slice::from_ref(&dossier), check) else { return Err(refused) };
         let Files { entry, proof, seal, seal_path } = first;
         let beside =
             [entry.len(), seal.len(), seal_path.len()].iter().fold(0, |sum: usize, it| sum.saturating_add(*it));
@@ -122,19 +122,19 @@ impl Weight {
 }
 
 /// What a check takes for each of these, in nanoseconds of the core's time; none if one fails.
-fn cost<T>(items: &[T], check: impl Fn(&T) -> bool) -> Result<Option<u64>, Problem> {
-    let begun = host::thread_ns()?;
+fn cost<T>(items: &[T], check: impl Fn(&T) -> bool) -> Option<u64> {
+    let begun = host::thread_time();
     let (mut checked, mut spent) = (0_u64, 0);
     while spent < MEASURED_NS {
         for item in items {
             if !check(item) {
-                return Ok(None);
+                return None;
             }
             checked = checked.saturating_add(1);
         }
-        spent = host::thread_ns()?.saturating_sub(begun);
+        spent = u64::try_from(host::thread_time().saturating_sub(begun).as_nanos()).unwrap_or(u64::MAX);
     }
-    Ok(spent.checked_div(checked))
+    spent.checked_div(checked)
 }
 
 impl Weights {

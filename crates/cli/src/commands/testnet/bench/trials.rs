@@ -13,15 +13,15 @@ use super::{
 };
 use crate::{args::BenchTrial, problem::Problem, screen::Screen};
 
-/// Makes those that are asked for, on a network that takes `rate` records in a second; `called` is its deliverable.
-pub async fn run(load: &mut Load<'_>, (rate, called): (u64, &str), screen: &mut Screen<'_>) -> Result<Trials, Problem> {
+/// Makes those that are asked for; `called` is the deliverable of the group's call.
+pub async fn run(load: &mut Load<'_>, called: &str, screen: &mut Screen<'_>) -> Result<Trials, Problem> {
     let (network, mut trials) = (load.network, Trials::default());
     let (last, others) = network.names().split_last().ok_or(Problem::Defect("a network has no nodes"))?;
     for trial in &load.args.also {
         match trial {
             BenchTrial::Overload => {
                 screen.say("offering twice as many records as are taken");
-                trials.overload = Some(overload(load, rate.saturating_mul(2)).await?);
+                trials.overload = Some(overload(load).await?);
             }
             BenchTrial::Dead => {
                 screen.say(&format!("killing {last} while records flow"));
@@ -45,7 +45,10 @@ pub async fn run(load: &mut Load<'_>, (rate, called): (u64, &str), screen: &mut 
     Ok(trials)
 }
 
-async fn overload(load: &mut Load<'_>, due_per_second: u64) -> Result<Overload, Problem> {
+async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
+    // The ledger has grown since the first measurement, and the machine may have changed its pace.
+    let before = load.saturate().await?;
+    let due_per_second = before.records_per_second.saturating_mul(2);
     let (run, nodes) = (load.prepare(Some(due_per_second))?, load.nodes()?);
     let (signed, seconds) = (run.records.len(), run.window.saturating_add(WARM_UP).as_secs());
     let (taken, unsent) =
@@ -54,7 +57,8 @@ async fn overload(load: &mut Load<'_>, due_per_second: u64) -> Result<Overload, 
     load.workload.keep(unsent);
     nodes.await_rest().await?;
     let (drained_ms, after) = (ms(ended.elapsed()), load.steady((load.args.rate.into(), 1), 1).await?);
-    Ok(Overload { due_per_second, sent_per_second: sent.checked_div(seconds).unwrap_or(0), taken, drained_ms, after })
+    let sent_per_second = sent.checked_div(seconds).unwrap_or(0);
+    Ok(Overload { before, due_per_second, sent_per_second, taken, drained_ms, after })
 }
 
 async fn dead(load: &mut Load<'_>, name: &str, others: &[String]) -> Result<Saturation, Problem> {
