@@ -14,7 +14,6 @@
 
 mod error;
 mod shelf;
-mod sieve;
 mod stock;
 
 pub use error::ShelfError;

@@ -5,6 +5,7 @@ pub(crate) mod arrival;
 use std::{
     collections::BTreeSet,
     fs::{self, File, OpenOptions, Permissions},
+    hash::RandomState,
     io::{self, Read as _, Seek as _, SeekFrom, Write as _},
     os::unix::fs::PermissionsExt as _,
     path::{Path, PathBuf},
@@ -15,12 +16,17 @@ use std::{
     time::SystemTime,
 };
 
+use fastbloom::AtomicBloomFilter;
 use plenary_core::Digest;
 use rustix::io::Errno;
 use sha2::{Digest as _, Sha256};
 
 use self::arrival::Arrival;
-use crate::{error::ShelfError, sieve::Sieve};
+use crate::error::ShelfError;
+
+/// The bits of the filter of documents, and those of one: with 100,000 of them, one other in 400 passes too.
+const SEEN_BITS: usize = 1 << 22;
+const SEEN_HASHES: u32 = 2;
 
 /// Bytes that are hashed or overwritten at once.
 const STEP_BYTES: usize = 1 << 18;
@@ -61,7 +67,7 @@ pub struct Shelf {
     /// Those that have come in since `take_arrived` was last called.
     arrived: Mutex<BTreeSet<Digest>>,
     /// Those that were here at the start, or have come in since.
-    seen: Sieve,
+    seen: AtomicBloomFilter<RandomState>,
 }
 
 impl Shelf {
@@ -79,7 +85,7 @@ impl Shelf {
             next: AtomicU64::new(0),
             sound: Mutex::default(),
             arrived: Mutex::default(),
-            seen: Sieve::new(),
+            seen: AtomicBloomFilter::with_num_bits(SEEN_BITS).hasher(RandomState::new()).hashes(SEEN_HASHES),
         };
         for path in files(&arriving)? {
             // A beginning has no ending to its name; one that was cut off has a number.
@@ -88,7 +94,9 @@ impl Shelf {
             }
         }
         let all = [files(folder)?, files(&arriving)?].concat();
-        all.iter().filter_map(|path| digest_of(path)).for_each(|digest| shelf.seen.add(&digest));
+        for digest in all.iter().filter_map(|path| digest_of(path)) {
+            shelf.seen.insert(digest.as_bytes());
+        }
         let bytes = all.iter().map(|path| length(path)).fold(0, u64::saturating_add);
         shelf.bytes.store(bytes, Ordering::Relaxed);
         Ok(shelf)
@@ -111,7 +119,7 @@ impl Shelf {
 
     /// False if a document is not here, unless it was put into the folder by hand; the disk is not asked.
     pub fn may_hold(&self, digest: &Digest) -> bool {
-        self.seen.may_have(digest)
+        self.seen.contains(digest.as_bytes())
     }
 
     /// How many bytes there are of a document that was cut off.
@@ -236,7 +244,7 @@ impl Shelf {
     pub(crate) fn keep(&self, digest: &Digest, path: &Path) -> Result<(), ShelfError> {
         let place = self.place(digest);
         let twice = length(&place);
-        self.seen.add(digest);
+        self.seen.insert(digest.as_bytes());
         fs::rename(path, &place).map_err(ShelfError::of(&place))?;
         self.bytes.fetch_sub(twice, Ordering::Relaxed);
         self.note_sound(*digest);
