@@ -290,10 +290,10 @@ impl LedgerLine {
         Moment::parse(&self.text(field)?).ok_or_else(|| EntryError::Field(field.into()))
     }
 
-    pub(crate) fn list<T>(&mut self, field: &str, read: impl Fn(&Value) -> Option<T>) -> Result<Vec<T>, EntryError> {
-        let value = self.take(field)?;
-        let items = value.as_array().map(|items| items.iter().map(read).collect::<Option<Vec<T>>>());
-        items.flatten().ok_or_else(|| EntryError::Field(field.into()))
+    pub(crate) fn list<T>(&mut self, field: &str, read: impl Fn(Value) -> Option<T>) -> Result<Vec<T>, EntryError> {
+        let wrong = || EntryError::Field(field.into());
+        let Value::Array(items) = self.take(field)? else { return Err(wrong()) };
+        items.into_iter().map(read).collect::<Option<_>>().ok_or_else(wrong)
     }
 
     pub(crate) fn end(self) -> Result<(), EntryError> {
@@ -309,15 +309,13 @@ impl LedgerLine {
     }
 }
 
-fn finding_line(value: &Value) -> Option<FindingLine> {
-    let fields = value.as_object().filter(|fields| fields.len() == 4)?;
-    let text = |field: &str| fields.get(field).and_then(Value::as_str);
-    Some(FindingLine {
-        rule: text("rule")?.to_owned(),
-        clause: text("clause")?.to_owned(),
-        result: Finding::parse(text("result")?)?,
-        facts: fields.get("facts")?.as_object()?.clone(),
-    })
+fn finding_line(value: Value) -> Option<FindingLine> {
+    let Value::Object(fields) = value else { return None };
+    let mut fields = LedgerLine(fields);
+    let Value::Object(facts) = fields.take("facts").ok()? else { return None };
+    let [rule, clause, result] = ["rule", "clause", "result"].map(|field| fields.text(field).ok());
+    fields.end().ok()?;
+    Some(FindingLine { rule: rule?, clause: clause?, result: Finding::parse(&result?)?, facts })
 }
 
 #[cfg(test)]

@@ -168,7 +168,7 @@ impl Genesis {
             None => None,
         };
         let genesis = Self {
-            authorities: fields.list("authorities", authority)?,
+            authorities: fields.list("authorities", |it| authority(&it))?,
             clock: match fields.text("clock")?.as_str() {
                 "wall" => Clock::Wall,
                 "replay" => Clock::Replay,
@@ -180,7 +180,7 @@ impl Genesis {
             origin: fields.text("origin")?,
             policy: fields.text("policy")?,
             time: fields.moment("time")?,
-            validators: fields.list("validators", validator)?,
+            validators: fields.list("validators", |it| validator(&it))?,
         };
         fields.end()?;
         genesis.check_validators()?;
