@@ -201,9 +201,9 @@ impl Driver {
                 }
             }
             Control::SetPeers(peers) => self.set_peers(&peers),
-            Control::State(statement) => {
-                let peers =
-                    self.swarm.connected_peers().filter(|peer| self.connections.is_joined(PeerName::from_id(**peer)));
+            Control::State { to, statement } => {
+                let is_meant = |peer| to.is_none_or(|to| to == peer) && self.connections.is_joined(peer);
+                let peers = self.swarm.connected_peers().filter(|peer| is_meant(PeerName::from_id(**peer)));
                 for peer in peers.copied().collect::<Vec<_>>() {
                     self.swarm.behaviour_mut().statements.send_request(&peer, Ok(statement.clone()));
                 }

@@ -24,7 +24,7 @@ pub(crate) enum Control {
     Request { peer: PeerName, kind: RequestKind, id: QueryId, bytes: Vec<u8> },
     Respond { id: RequestId, bytes: Vec<u8> },
     SetPeers(Vec<Peer>),
-    State(Vec<u8>),
+    State { to: Option<PeerName>, statement: Vec<u8> },
     Report { peer: PeerName, misbehaviour: Misbehaviour },
 }
 
@@ -118,9 +118,9 @@ impl Handle {
         self.control.try_send(Control::Respond { id, bytes }).map_err(Error::from)
     }
 
-    /// Tells all peers what this node now says of itself.
-    pub fn state(&self, statement: Vec<u8>) -> Result<(), Error> {
-        self.control.try_send(Control::State(statement)).map_err(Error::from)
+    /// Tells one peer, or all, what this node now says of itself.
+    pub fn state(&self, to: Option<PeerName>, statement: Vec<u8>) -> Result<(), Error> {
+        self.control.try_send(Control::State { to, statement }).map_err(Error::from)
     }
 
     /// Replaces the set: connections with all others are closed.

@@ -394,7 +394,7 @@ impl Node {
             self.offer_records()?;
         }
         self.shared.note_agreement();
-        self.peers.send_heartbeat();
+        self.peers.send_heartbeat(None);
         // Blocks have passed these records by: the others may not have them.
         self.gossip.remind(&self.mempool.reminders(self.replica.height(), MESSAGE_BYTES_MAX));
         self.sync.aim_at_others();
@@ -547,7 +547,8 @@ impl Node {
     fn on_connected(&mut self, peer: PeerName) -> Result<(), NodeError> {
         self.shared.status.connected(peer, clock::now());
         self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
-        self.peers.send_heartbeat();
+        // Many connect at once, and one for each would be more than a connection has streams for.
+        self.peers.send_heartbeat(Some(peer));
         // The newcomer may have missed the end of the last height.
         let view = self.shared.store.view()?;
         let certificate = view.certificate(self.shared.store.head().height)?;

@@ -57,8 +57,8 @@ impl Peers {
         }
     }
 
-    /// Tells the others that the loop moves, and whether this node votes.
-    pub(crate) fn send_heartbeat(&self) {
+    /// Tells one of the others, or all, that the loop moves, and whether this node votes.
+    pub(crate) fn send_heartbeat(&self, to: Option<PeerName>) {
         let status = self.shared.status.get();
         let heartbeat = Heartbeat {
             votes: self.shared.votes(&status),
@@ -66,7 +66,7 @@ impl Peers {
             pending: status.pending.map(Text),
         };
         let statement = Statement { heartbeat: Some(heartbeat), ..Statement::own(self.shared.store.ledger().newest()) };
-        if let Err(error) = self.net.state(statement.encode()) {
+        if let Err(error) = self.net.state(to, statement.encode()) {
             debug!(%error, "a heartbeat was not sent");
         }
     }

@@ -194,3 +194,17 @@ async fn programs_say_what_they_are() {
     });
     assert_eq!(said.await, b"statement");
 }
+
+#[tokio::test]
+async fn a_statement_reaches_whom_it_is_for() {
+    let mut nodes = connected(&[93, 94, 95]).await;
+    let stated = |peer, bytes: &[u8]| Event::Stated { peer, bytes: bytes.to_vec() };
+    let (for_one, for_all) = (stated(nodes[0].name, b"one"), stated(nodes[0].name, b"all"));
+    nodes[0].handle.state(Some(nodes[1].name), b"one".to_vec()).unwrap();
+    nodes[1].until("hears what is for it", |event| (*event == for_one).then_some(())).await;
+    nodes[0].handle.state(None, b"all".to_vec()).unwrap();
+    for node in &mut nodes[1..] {
+        let first = |event: &Event| [&for_one, &for_all].iter().position(|it| *it == event);
+        assert_eq!(node.until("hears what is for all", first).await, 1);
+    }
+}
