@@ -91,6 +91,7 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     for pointer in [
         "/overload/sent_per_second",
         "/overload/taken/memory_each_second_mib/1",
+        "/overload/after_ms",
         "/dead/gap_ms",
         "/catch_up_per_second",
         "/pages/start_ms",

@@ -98,8 +98,10 @@ pub struct Overload {
     pub taken: Saturation,
     /// How long after it nothing waited any more, in milliseconds.
     pub drained_ms: u64,
-    /// How long records took then.
+    /// How long records took in the last second that was measured.
     pub after: Latency,
+    /// How long after the overload that second ended, in milliseconds.
+    pub after_ms: u64,
 }
 
 /// The pages of a node that has just started.
@@ -410,7 +412,7 @@ impl Saturation {
 
 impl Overload {
     fn text(&self) -> String {
-        let Self { before, due_per_second: due, sent_per_second: sent, taken, drained_ms, after } = self;
+        let Self { before, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } = self;
         let (rate, usual) = (taken.records_per_second, before.records_per_second);
         let share = |it: &Saturation| real(it.records_per_second) / it.pace();
         let Latency { p50_ms, p99_ms, .. } = after;
@@ -419,7 +421,8 @@ impl Overload {
             format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
             format!("            with {due} due and {sent} sent in a second\n"),
             format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
-            format!("            nothing waits after {drained_ms} ms, then p50 {p50_ms} ms and p99 {p99_ms} ms\n"),
+            format!("            nothing waits after {drained_ms} ms\n"),
+            format!("            p50 {p50_ms} ms and p99 {p99_ms} ms in the second that ends after {after_ms} ms\n"),
         ]
         .concat()
     }

@@ -13,6 +13,9 @@ use super::{
 };
 use crate::{args::BenchTrial, problem::Problem, screen::Screen};
 
+/// How soon after an overload latency is to be as usual.
+const RECOVERY_SECONDS: u16 = 5;
+
 /// Makes those that are asked for; `called` is the deliverable of the group's call.
 pub async fn run(load: &mut Load<'_>, called: &str, screen: &mut Screen<'_>) -> Result<Trials, Problem> {
     let (network, mut trials) = (load.network, Trials::default());
@@ -56,9 +59,15 @@ async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
     let (ended, sent) = (Instant::now(), u64::try_from(signed.saturating_sub(unsent.len())).unwrap_or(0));
     load.workload.keep(unsent);
     nodes.await_rest().await?;
-    let (drained_ms, after) = (ms(ended.elapsed()), load.steady((load.args.rate.into(), 1), 1).await?);
+    let (drained_ms, rate) = (ms(ended.elapsed()), (load.args.rate.into(), 1));
+    let (mut after, within) = (load.steady(rate, 1).await?, u64::from(load.args.seconds.min(RECOVERY_SECONDS)));
+    // Second after second, as long as the next one ends in time.
+    while ended.elapsed().as_secs().saturating_add(1) < within {
+        after = load.steady(rate, 1).await?;
+    }
+    let after_ms = ms(ended.elapsed());
     let sent_per_second = sent.checked_div(seconds).unwrap_or(0);
-    Ok(Overload { before, due_per_second, sent_per_second, taken, drained_ms, after })
+    Ok(Overload { before, due_per_second, sent_per_second, taken, drained_ms, after, after_ms })
 }
 
 async fn dead(load: &mut Load<'_>, name: &str, others: &[String]) -> Result<Saturation, Problem> {
