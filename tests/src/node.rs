@@ -57,6 +57,8 @@ pub enum Mood {
     Unwitnessed,
     /// Nobody has cosigned its newest block, or it hides that.
     Ahead,
+    /// A block comes whenever a slot or a dossier is asked for, and the last two are never cosigned.
+    Busy,
     /// Two validators are missing.
     Short,
     /// What it gives out as the record at index 2 is another.
@@ -106,6 +108,8 @@ struct Inner {
     in_force: Vec<&'static str>,
     /// The subjects whose states no record has made.
     planted: BTreeSet<Subject>,
+    /// How many records it was handed at a time.
+    handed: Vec<usize>,
 }
 
 /// A node.
@@ -157,6 +161,7 @@ impl Node {
             contradictions: Vec::new(),
             in_force: validators.names.to_vec(),
             planted: BTreeSet::new(),
+            handed: Vec::new(),
         };
         let node =
             Self { ledger: founded, validators, profile, inner: Mutex::new(inner), growth: watch::Sender::new(0) };
@@ -174,12 +179,17 @@ impl Node {
         self.inner.lock().unwrap().mood = mood;
     }
 
+    /// How many records it was handed at a time so far.
+    pub fn handed(&self) -> Vec<usize> {
+        self.inner.lock().unwrap().handed.clone()
+    }
+
     fn mood(&self) -> Mood {
         self.inner.lock().unwrap().mood.clone()
     }
 
     fn takes_records(&self) -> bool {
-        [Mood::Well, Mood::Unwitnessed, Mood::Ahead, Mood::Short, Mood::Lying].contains(&self.mood())
+        [Mood::Well, Mood::Unwitnessed, Mood::Ahead, Mood::Busy, Mood::Short, Mood::Lying].contains(&self.mood())
     }
 
     /// Closes a block with a record.
@@ -246,6 +256,17 @@ impl Node {
             inner.ledger.memory.take(delta.clone());
             self.show(&mut inner, &delta, Some(parent.block));
         }
+    }
+
+    /// Refuses unless the block at `height` is cosigned.
+    fn check_cosigned(&self, height: Height) -> Result<(), ViewError> {
+        let is_cosigned = if self.mood() == Mood::Busy {
+            self.idle(1);
+            height.as_u64() + 2 <= self.head()?.height.as_u64()
+        } else {
+            self.mood() != Mood::Stuck
+        };
+        if is_cosigned { Ok(()) } else { Err(ViewError::NotCosigned) }
     }
 
     /// Notes what a block's entries are about, and what is shown of it.
@@ -528,7 +549,8 @@ impl View for Node {
         })
     }
 
-    fn slot_proof(&self, subject: &Subject) -> Result<Option<SlotView>, ViewError> {
+    fn slot_proof(&self, subject: &Subject, asked: Height) -> Result<Option<SlotView>, ViewError> {
+        self.check_cosigned(asked)?;
         self.read(|inner| {
             let Memory { head, slots, slot_nodes, .. } = &inner.ledger.memory;
             let slot = *slots.get(subject)?;
@@ -554,10 +576,8 @@ impl View for Node {
         tile.content(node, |index| self.entry(index))
     }
 
-    fn dossier(&self, subject: &Subject, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
-        if self.mood() == Mood::Stuck {
-            return Err(ViewError::NotCosigned);
-        }
+    fn dossier(&self, subject: &Subject, asked: Height, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
+        self.check_cosigned(asked)?;
         self.read(|inner| {
             // What no record has made has no dossier, and a text stands in for it.
             let is_known = inner.ledger.memory.slots.contains_key(subject);
@@ -575,7 +595,7 @@ impl View for Node {
     fn approval_dossier(&self, subject: &Subject) -> Result<Option<Vec<u8>>, ViewError> {
         match self.read(|inner| inner.planted.contains(subject))? {
             true => Ok((subject.as_str() == "fg-dlt/deliverable/D1.1").then(|| b"approved\n".to_vec())),
-            false => self.dossier(subject, None),
+            false => self.dossier(subject, Height::GENESIS, None),
         }
     }
 
@@ -606,15 +626,19 @@ impl View for Node {
         self.read(|inner| Some(DocumentCounts { held, missing, erased: inner.erased.len().try_into().unwrap() }))
     }
 
-    fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission> {
+    fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
+        self.inner.lock().unwrap().handed.push(records.len());
         Box::pin(async move {
-            if self.takes_records() {
-                return Ok(match self.append(&record) {
-                    Ok(()) => Submission::Final { index: self.record_index(&record.file().id())?.unwrap() },
-                    Err(refusal) => Submission::Refused(refusal),
+            let mut answers = Vec::new();
+            for record in records {
+                let id = record.file().id();
+                answers.push(match self.takes_records().then(|| self.append(&record)) {
+                    Some(Ok(())) => self.record_index(&id).map(|index| Submission::Final { index: index.unwrap() }),
+                    Some(Err(refusal)) => Ok(Submission::Refused(refusal)),
+                    None => self.submission(id).await,
                 });
             }
-            self.submission(record.file().id()).await
+            Ok(answers)
         })
     }
 
@@ -625,7 +649,9 @@ impl View for Node {
                 Mood::Strict => Ok(Submission::Refused(refusal())),
                 Mood::Silent(error) | Mood::Broken(error) => Err(error),
                 Mood::Hanging => pending().await,
-                Mood::Well | Mood::Unwitnessed | Mood::Ahead | Mood::Short | Mood::Lying => Ok(Submission::Unknown),
+                Mood::Well | Mood::Unwitnessed | Mood::Ahead | Mood::Busy | Mood::Short | Mood::Lying => {
+                    Ok(Submission::Unknown)
+                }
             }
         })
     }

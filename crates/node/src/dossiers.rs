@@ -30,11 +30,14 @@ pub(crate) struct MadeDossier {
     pub(crate) file: Vec<u8>,
 }
 
-/// Makes the dossier of `subject` at a head that a quorum has cosigned since its last record; none if it has none.
-pub(crate) fn make(shared: &Shared, subject: &Subject, since: Option<u64>) -> Result<Option<MadeDossier>, ViewError> {
-    let made = shared
-        .cosigned
-        .read((&shared.store, subject), |view, checkpoint| make_at(shared, view, checkpoint, (subject, since)));
+/// Makes the dossier of `subject` at a cosigned head that has its records up to the block `asked`; none if it has none.
+pub(crate) fn make(
+    shared: &Shared,
+    (subject, asked): (&Subject, Height),
+    since: Option<u64>,
+) -> Result<Option<MadeDossier>, ViewError> {
+    let make = |view: &View<'_>, checkpoint| make_at(shared, view, checkpoint, (subject, since));
+    let made = shared.cosigned.read(&shared.store, (subject, asked), make);
     made.map_err(unreadable)?.ok_or(ViewError::NotCosigned)?
 }
 

@@ -278,7 +278,7 @@ impl View for NodeView {
         Ok(Some(ReceiptView { index, entry, proof: receipt.to_string(), epochs, seal, seal_path }))
     }
 
-    fn slot_proof(&self, subject: &Subject) -> Result<Option<SlotView>, ViewError> {
+    fn slot_proof(&self, subject: &Subject, asked: Height) -> Result<Option<SlotView>, ViewError> {
         if self.read(|view| view.slot(subject))?.is_none() {
             return Ok(None);
         }
@@ -291,7 +291,7 @@ impl View for NodeView {
             let checkpoint = String::from_utf8_lossy(&checkpoint).into_owned();
             Ok(Some(SlotView { slot, path, seal, seal_path, checkpoint }))
         };
-        let proven = self.shared.cosigned.read((&self.shared.store, subject), prove).map_err(unreadable)?;
+        let proven = self.shared.cosigned.read(&self.shared.store, (subject, asked), prove).map_err(unreadable)?;
         proven.ok_or(ViewError::NotCosigned)?.map_err(unreadable)
     }
 
@@ -307,8 +307,8 @@ impl View for NodeView {
         self.read(|view| tile.content(|level, index| view.log_node(level, index), |index| view.entry(index)))
     }
 
-    fn dossier(&self, subject: &Subject, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
-        Ok(dossiers::make(&self.shared, subject, since)?.map(|made| made.file))
+    fn dossier(&self, subject: &Subject, asked: Height, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
+        Ok(dossiers::make(&self.shared, (subject, asked), since)?.map(|made| made.file))
     }
 
     fn approval_dossier(&self, subject: &Subject) -> Result<Option<Vec<u8>>, ViewError> {
@@ -339,10 +339,6 @@ impl View for NodeView {
 
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError> {
         Ok(self.documents.counts())
-    }
-
-    fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission> {
-        Box::pin(async move { self.submit_all(vec![record]).await?.pop().unwrap_or(Err(ViewError::Stopped)) })
     }
 
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {

@@ -444,8 +444,9 @@ pub trait View: Send + Sync + 'static {
     /// An entry with its proof; none if there is no such entry.
     fn receipt(&self, index: u64) -> Result<Option<ReceiptView>, ViewError>;
 
-    /// The slot of a subject under the head of the log, which must be cosigned; none if it was never recorded.
-    fn slot_proof(&self, subject: &Subject) -> Result<Option<SlotView>, ViewError>;
+    /// The slot of a subject under a cosigned head that has all its records up to the block `asked`; none if it was
+    /// never recorded.
+    fn slot_proof(&self, subject: &Subject, asked: Height) -> Result<Option<SlotView>, ViewError>;
 
     /// The changes of validators, in their order, after which the last head of those before is in the ledger.
     fn changes(&self) -> Result<Vec<ChangeView>, ViewError>;
@@ -457,10 +458,9 @@ pub trait View: Send + Sync + 'static {
     /// A tile of the log; none where the log ends before it does.
     fn tile(&self, tile: &Tile) -> Result<Option<Vec<u8>>, ViewError>;
 
-    /// The dossier of a subject at the end of the ledger, as a file; none if it was
-    /// never recorded. With the path from the log of `since` leaves, whose
-    /// checkpoint the node holds, if asked for.
-    fn dossier(&self, subject: &Subject, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError>;
+    /// The dossier of a subject with all its records up to the block `asked`, as a file; none if it was never recorded.
+    /// With the path from the log of `since` leaves, whose checkpoint the node holds, if that is given.
+    fn dossier(&self, subject: &Subject, asked: Height, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError>;
 
     /// The dossier of a deliverable that was kept when its last approval was final.
     fn approval_dossier(&self, subject: &Subject) -> Result<Option<Vec<u8>>, ViewError>;
@@ -479,18 +479,12 @@ pub trait View: Send + Sync + 'static {
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError>;
 
     /// Sends a record in. One that is known already is not sent again.
-    fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission>;
+    fn submit(&self, record: VerifiedRecord) -> Answer<'_, Submission> {
+        Box::pin(async move { self.submit_all(vec![record]).await?.pop().unwrap_or(Err(ViewError::Stopped)) })
+    }
 
     /// Sends records in, in their order; what became of each, unless none can be taken now.
-    fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        Box::pin(async move {
-            let mut answers = Vec::new();
-            for record in records {
-                answers.push(self.submit(record).await);
-            }
-            Ok(answers)
-        })
-    }
+    fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>>;
 
     /// What became of a record.
     fn submission(&self, id: Digest) -> Answer<'_, Submission>;

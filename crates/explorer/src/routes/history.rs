@@ -221,7 +221,7 @@ impl View for HistoricalView {
         if index < self.head.log.size { self.present.receipt(index) } else { Ok(None) }
     }
 
-    fn slot_proof(&self, _: &Subject) -> Result<Option<SlotView>, ViewError> {
+    fn slot_proof(&self, _: &Subject, _: Height) -> Result<Option<SlotView>, ViewError> {
         Err(ViewError::NotHeld)
     }
 
@@ -237,7 +237,7 @@ impl View for HistoricalView {
         self.present.tile(tile)
     }
 
-    fn dossier(&self, _: &Subject, _: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
+    fn dossier(&self, _: &Subject, _: Height, _: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
         Err(ViewError::NotHeld)
     }
 
@@ -265,7 +265,7 @@ impl View for HistoricalView {
         self.present.documents()
     }
 
-    fn submit(&self, _: VerifiedRecord) -> Answer<'_, Submission> {
+    fn submit_all(&self, _: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
         Box::pin(async { Err(ViewError::NotHeld) })
     }
 

@@ -178,7 +178,7 @@ impl ApprovalArchiver {
             if is_kept {
                 continue;
             }
-            match make(&self.shared, subject, None) {
+            match make(&self.shared, (subject, *approved), None) {
                 Ok(Some(MadeDossier { height, file })) => {
                     let digest = Digest::of(&file).to_hex();
                     let name = format!("{}{height}.{digest}.tar", stem(subject).unwrap_or_default());

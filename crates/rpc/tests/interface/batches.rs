@@ -54,6 +54,15 @@ async fn each_record_is_answered_as_it_is_alone() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_node_is_handed_records_together() {
+    let view = Node::with(1);
+    let calls = submissions(&view);
+    post(&open(&view), json!(calls).to_string()).await;
+    // Of each 32, those that are new and rightly signed.
+    assert_eq!(view.handed(), [22, 23, 2]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn records_that_take_too_long_are_given_up() {
     let view = Node::with(1);
     view.feel(Mood::Hanging);

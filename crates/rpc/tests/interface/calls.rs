@@ -346,3 +346,13 @@ async fn a_block_keeps_its_validators() {
         assert!(names.any(|name| name == one), "{method}: {told}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_busy_ledger_proves_what_it_had_when_it_was_asked() {
+    let view = Node::with(1);
+    view.feel(Mood::Busy);
+    let (router, subject) = (open(&view), "organization/org-0000");
+    for method in ["proof_getCompleteness", "proof_getDossier"] {
+        assert_eq!(ask(&router, method, json!({ "subject": subject })).await["subject"], subject);
+    }
+}

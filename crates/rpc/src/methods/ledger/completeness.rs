@@ -81,10 +81,10 @@ fn completeness(context: Context, arguments: Arguments) -> Reply<Completeness> {
     Box::pin(async move {
         let absent = || Fault::new(Reason::NO_SUCH_SUBJECT, "no record is about this subject");
         let subject: Arc<Subject> = Arc::new(arguments.subject("subject").ok_or_else(absent)?);
-        let find = || {
+        let find = |asked| {
             let subject = Arc::clone(&subject);
             context.read(move |view| {
-                let proven = view.slot_proof(&subject)?.ok_or_else(absent)?;
+                let proven = view.slot_proof(&subject, asked)?.ok_or_else(absent)?;
                 Ok(Completeness {
                     subject: subject.to_string(),
                     count: Number(proven.slot.chain.count),
@@ -97,7 +97,7 @@ fn completeness(context: Context, arguments: Arguments) -> Reply<Completeness> {
                 })
             })
         };
-        once_cosigned(find).await
+        once_cosigned(&context, find).await
     })
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use plenary_core::Subject;
+use plenary_core::{Height, Subject};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
@@ -105,25 +105,31 @@ pub(crate) async fn dossier_of(
     subject: Subject,
     arguments: Arc<Arguments>,
 ) -> Result<Dossier, Fault> {
-    let make = || {
+    let make = |asked| {
         let (subject, arguments) = (subject.clone(), Arc::clone(&arguments));
-        context.make(move |view| make_dossier(view, &subject, &arguments))
+        context.make(move |view| make_dossier(view, &subject, asked, &arguments))
     };
-    once_cosigned(make).await
+    once_cosigned(context, make).await
 }
 
-/// Asks until the head of the log is cosigned, as long as that takes where no validator is missing.
-pub(crate) async fn once_cosigned<T, A: Future<Output = Result<T, Fault>>>(ask: impl Fn() -> A) -> Result<T, Fault> {
+/// Asks until the last block is cosigned, as long as that takes where no validator is missing.
+///
+/// `ask` is told the same height each time: on a busy ledger there is always a newer block without a checkpoint.
+pub(crate) async fn once_cosigned<T, A: Future<Output = Result<T, Fault>>>(
+    context: &Context,
+    ask: impl Fn(Height) -> A,
+) -> Result<T, Fault> {
+    let asked = context.read(|view| Ok(view.head()?.height)).await?;
     for _ in 1..limits::DOSSIER_TRIES {
-        match ask().await {
+        match ask(asked).await {
             Err(fault) if fault.data.reason == Reason::NOT_COSIGNED.as_str() => sleep(limits::DOSSIER_PAUSE).await,
             other => return other,
         }
     }
-    ask().await
+    ask(asked).await
 }
 
-fn make_dossier(view: &dyn View, subject: &Subject, arguments: &Arguments) -> Result<Dossier, Fault> {
+fn make_dossier(view: &dyn View, subject: &Subject, asked: Height, arguments: &Arguments) -> Result<Dossier, Fault> {
     let absent = || Fault::new(Reason::NO_SUCH_SUBJECT, "no record is about this subject");
     let since = arguments.number("since");
     let file = if arguments.text("at") == Some("approval") {
@@ -138,7 +144,7 @@ fn make_dossier(view: &dyn View, subject: &Subject, arguments: &Arguments) -> Re
         if since.is_some_and(|since| since == 0 || size < since) {
             return Err(Fault::new(Reason::BAD_PARAM, format!("since must be 1 to {size}")));
         }
-        view.dossier(subject, since)?.ok_or_else(absent)?
+        view.dossier(subject, asked, since)?.ok_or_else(absent)?
     };
     if limits::DOSSIER_BYTES_MAX < file.len() {
         return Err(ViewError::TooLarge(limits::DOSSIER_BYTES_MAX).into());
