@@ -111,12 +111,12 @@ async fn read_body<T: AsyncRead + Unpin>(io: &mut T, length: usize, bytes: &mut 
     Ok(())
 }
 
+/// Does not flush: a stream of an exchange is closed after its one frame.
 pub(crate) async fn write_frame<T: AsyncWrite + Unpin>(io: &mut T, bytes: &[u8], limit: usize) -> io::Result<()> {
     let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= limit);
     let length = length.ok_or(io::ErrorKind::InvalidInput)?;
     io.write_all(&length.to_be_bytes()).await?;
-    io.write_all(bytes).await?;
-    io.flush().await
+    io.write_all(bytes).await
 }
 
 #[cfg(test)]

@@ -24,6 +24,7 @@ mod identity;
 pub mod limits;
 mod links;
 mod members;
+mod multiplexer;
 mod network;
 mod redial;
 mod topic;

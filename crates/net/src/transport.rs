@@ -13,6 +13,7 @@ use crate::{
     error::Error,
     identity::Identity,
     limits::{HANDSHAKE_TIME, STREAMS},
+    multiplexer::Multiplexer,
 };
 
 /// The only transport of a node. There is no name resolution in it.
@@ -25,6 +26,8 @@ pub(crate) fn transport(identity: &Identity) -> Result<Boxed<(PeerId, StreamMuxe
         .authenticate(noise)
         .multiplex(yamux)
         .timeout(HANDSHAKE_TIME)
+        .boxed()
+        .map(|(peer, streams), _| (peer, StreamMuxerBox::new(Multiplexer::start(streams))))
         .boxed())
 }
 

@@ -4,7 +4,10 @@
 
 use std::{io, sync::Arc};
 
-use libp2p::{Stream, futures::io::BufWriter};
+use libp2p::{
+    Stream,
+    futures::{AsyncWriteExt as _, io::BufWriter},
+};
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore, mpsc},
     time::{Instant, sleep_until},
@@ -31,10 +34,13 @@ impl Outgoing {
     pub(super) fn to(stream: Stream, budget: Budget) -> (Self, impl Future<Output = io::Result<()>>) {
         let (frames, mut waiting) = mpsc::channel::<(Arc<Vec<u8>>, _)>(budget.peer_queue);
         let writing = async move {
-            // A length and a vote then cross the network together.
+            // Frames that wait, such as a proposal and its vote, then cross the network together.
             let mut stream = BufWriter::new(stream);
             while let Some((frame, _permit)) = waiting.recv().await {
                 write_frame(&mut stream, &frame, budget.message_bytes).await?;
+                if waiting.is_empty() {
+                    stream.flush().await?;
+                }
             }
             Ok(())
         };

@@ -1,0 +1,116 @@
+//! The streams of a connection, carried by a task of their own.
+//!
+//! libp2p asks every protocol of a connection for news whenever the connection's task wakes. If that task also carried
+//! the bytes, each vote on a link would wake it, at both ends, and the asking would cost as much as the sending. This
+//! way it wakes when a stream opens, when the connection ends, and for what its own protocols read.
+
+use std::{
+    future::poll_fn,
+    io,
+    pin::Pin,
+    task::{Context, Poll, ready},
+};
+
+use libp2p::{
+    core::muxing::{StreamMuxer, StreamMuxerBox, StreamMuxerEvent, StreamMuxerExt as _, SubstreamBox},
+    futures::FutureExt as _,
+};
+use tokio::{
+    sync::{mpsc, oneshot},
+    task::JoinSet,
+};
+
+use crate::limits::STREAMS;
+
+/// The wish for a new stream, and where it goes.
+type Order = oneshot::Sender<SubstreamBox>;
+
+/// What libp2p has of a connection. The task ends when this is dropped.
+pub(crate) struct Multiplexer {
+    inbound: mpsc::Receiver<SubstreamBox>,
+    /// None once the connection is to be closed.
+    orders: Option<mpsc::Sender<Order>>,
+    ordered: Option<oneshot::Receiver<SubstreamBox>>,
+    task: JoinSet<io::Result<()>>,
+}
+
+impl Multiplexer {
+    /// Has a task of the current runtime carry the streams of `connection`.
+    pub(crate) fn start(connection: StreamMuxerBox) -> Self {
+        // A connection has no more streams than that, so there is room for each.
+        let (opened, inbound) = mpsc::channel(STREAMS);
+        let (orders, taken) = mpsc::channel(1);
+        let mut task = JoinSet::new();
+        task.spawn(carry(connection, opened, taken));
+        Self { inbound, orders: Some(orders), ordered: None, task }
+    }
+
+    /// How the task has ended.
+    fn poll_end(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        self.task.poll_join_next(cx).map(|ended| ended.transpose()?.unwrap_or(Ok(())))
+    }
+
+    /// Why the connection gives no more streams.
+    fn poll_failure<T>(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<T>> {
+        self.poll_end(cx).map(|ended| ended.and(Err(io::ErrorKind::NotConnected.into())))
+    }
+}
+
+impl StreamMuxer for Multiplexer {
+    type Substream = SubstreamBox;
+    type Error = io::Error;
+
+    fn poll_inbound(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<SubstreamBox>> {
+        ready!(self.inbound.poll_recv(cx)).map_or_else(|| self.poll_failure(cx), |stream| Poll::Ready(Ok(stream)))
+    }
+
+    fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<SubstreamBox>> {
+        let own = self.get_mut();
+        let ordered = own.ordered.get_or_insert_with(|| {
+            let (order, ordered) = oneshot::channel();
+            // An order that nobody takes is dropped, which is its answer.
+            drop(own.orders.as_ref().map(|orders| orders.try_send(order)));
+            ordered
+        });
+        let answer = ready!(ordered.poll_unpin(cx));
+        own.ordered = None;
+        answer.map_or_else(|_| own.poll_failure(cx), |stream| Poll::Ready(Ok(stream)))
+    }
+
+    fn poll_close(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        self.orders = None;
+        self.poll_end(cx)
+    }
+
+    fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<StreamMuxerEvent>> {
+        self.poll_failure(cx)
+    }
+}
+
+/// Moves the bytes of all streams, and hands over new ones, until the orders end.
+async fn carry(
+    mut connection: StreamMuxerBox,
+    opened: mpsc::Sender<SubstreamBox>,
+    mut orders: mpsc::Receiver<Order>,
+) -> io::Result<()> {
+    let mut order: Option<Order> = None;
+    let carrying = poll_fn(|cx| -> Poll<io::Result<()>> {
+        loop {
+            match orders.poll_recv(cx) {
+                Poll::Ready(Some(next)) => order = Some(next),
+                Poll::Ready(None) => return Poll::Ready(Ok(())),
+                Poll::Pending => {
+                    if order.is_some()
+                        && let Poll::Ready(stream) = connection.poll_outbound_unpin(cx)?
+                    {
+                        drop(order.take().map(|order| order.send(stream)));
+                    }
+                    // Yamux does all its work while it is asked for the next stream of the peer.
+                    drop(opened.try_send(ready!(connection.poll_inbound_unpin(cx))?));
+                }
+            }
+        }
+    });
+    carrying.await?;
+    connection.close().await
+}
