@@ -114,3 +114,100 @@ async fn carry(
     carrying.await?;
     connection.close().await
 }
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        sync::{
+            Arc,
+            atomic::{AtomicUsize, Ordering},
+        },
+        task::{Wake, Waker},
+        time::Duration,
+    };
+
+    use libp2p::{
+        Transport as _,
+        core::{
+            Endpoint,
+            transport::{DialOpts, ListenerId, PortUse},
+        },
+        futures::{AsyncReadExt as _, AsyncWriteExt as _, StreamExt as _},
+    };
+    use tokio::time::timeout;
+
+    use super::*;
+    use crate::{
+        identity::Identity,
+        transport::{multiaddr, transport},
+    };
+
+    /// Only ends a test that would hang.
+    const PATIENCE: Duration = Duration::from_secs(60);
+
+    /// Both ends of a connection, as libp2p gets them.
+    async fn connection() -> (StreamMuxerBox, StreamMuxerBox) {
+        let [mut one, mut other] = [1, 2].map(|seed| transport(&Identity::from_secret([seed; 32]).unwrap()).unwrap());
+        other.listen_on(ListenerId::next(), multiaddr("127.0.0.1:0".parse().unwrap())).unwrap();
+        let address = other.select_next_some().await.into_new_address().unwrap();
+        let dialled = one.dial(address, DialOpts { role: Endpoint::Dialer, port_use: PortUse::New }).unwrap();
+        let accepted = async { other.select_next_some().await.into_incoming().unwrap().0.await };
+        let ((_, one), (_, other)) = tokio::try_join!(dialled, accepted).unwrap();
+        (one, other)
+    }
+
+    /// Both ends of a stream that `one` opens.
+    async fn stream(one: &mut StreamMuxerBox, other: &mut StreamMuxerBox) -> (SubstreamBox, SubstreamBox) {
+        let mut near = poll_fn(|cx| one.poll_outbound_unpin(cx)).await.unwrap();
+        near.write_all(b"!").await.unwrap();
+        let mut far = timeout(PATIENCE, poll_fn(|cx| other.poll_inbound_unpin(cx))).await.unwrap().unwrap();
+        far.read_exact(&mut [0]).await.unwrap();
+        (near, far)
+    }
+
+    #[derive(Default)]
+    struct Wakes(AtomicUsize);
+
+    impl Wake for Wakes {
+        fn wake(self: Arc<Self>) {
+            self.0.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
+    #[tokio::test]
+    async fn bytes_cross_a_stream_and_libp2p_is_not_woken() {
+        let (mut one, mut other) = connection().await;
+        let (mut near, mut far) = stream(&mut one, &mut other).await;
+        let wakes = Arc::new(Wakes::default());
+        let waker = Waker::from(Arc::clone(&wakes));
+        for end in [&mut one, &mut other] {
+            let cx = &mut Context::from_waker(&waker);
+            assert!(end.poll_unpin(cx).is_pending() && end.poll_inbound_unpin(cx).is_pending());
+        }
+        // More than the peer takes before it has granted room.
+        let (sent, mut came) = (vec![7; 1 << 20], vec![0; 1 << 20]);
+        let crossing = async { tokio::try_join!(near.write_all(&sent), far.read_exact(&mut came)) };
+        timeout(PATIENCE, crossing).await.unwrap().unwrap();
+        assert_eq!((came == sent, wakes.0.load(Ordering::Relaxed)), (true, 0));
+    }
+
+    #[tokio::test]
+    async fn a_connection_that_is_closed_or_dropped_ends_at_the_peer() {
+        for is_closed in [true, false] {
+            let (mut one, mut other) = connection().await;
+            let (_near, mut far) = stream(&mut one, &mut other).await;
+            let ending = async {
+                if is_closed {
+                    one.close().await.unwrap()
+                } else {
+                    drop(one)
+                }
+                poll_fn(|cx| other.poll_unpin(cx)).await.unwrap_err();
+                poll_fn(|cx| other.poll_inbound_unpin(cx)).await.unwrap_err();
+                poll_fn(|cx| other.poll_outbound_unpin(cx)).await.unwrap_err();
+                far.read(&mut [0]).await.unwrap()
+            };
+            assert_eq!(timeout(PATIENCE, ending).await, Ok(0), "closed: {is_closed}");
+        }
+    }
+}
