@@ -38,9 +38,9 @@ impl Behaviour {
             .with_max_established(Some(limits::CONNECTIONS))
             .with_max_pending_incoming(Some(limits::INCOMING_HANDSHAKES));
         let gossip = |topic| gossip::behaviour(identity.keypair(), ledger, topic);
-        let exchange = |name: &str| {
+        let exchange = |name: &str, streams| {
             let protocol = StreamProtocol::try_from_owned(format!("/plenary/{}/{name}/1", ledger.to_hex()));
-            protocol.map(exchange::behaviour).map_err(|_| Error::Settings)
+            protocol.map(|protocol| exchange::behaviour(protocol, streams)).map_err(|_| Error::Settings)
         };
         let ping = ping::Config::new().with_interval(limits::PING_INTERVAL).with_timeout(limits::PING_TIME);
         Ok(Self {
@@ -50,9 +50,9 @@ impl Behaviour {
             cosignatures: gossip(Topic::Cosignatures)?,
             records: gossip(Topic::Records)?,
             links: streams::Behaviour::new(ledger)?,
-            blocks: exchange(RequestKind::Blocks.name())?,
-            documents: exchange(RequestKind::Documents.name())?,
-            statements: exchange("statements")?,
+            blocks: exchange(RequestKind::Blocks.name(), limits::EXCHANGE_STREAMS)?,
+            documents: exchange(RequestKind::Documents.name(), limits::EXCHANGE_STREAMS)?,
+            statements: exchange("statements", limits::STATEMENT_STREAMS)?,
             ping: ping::Behaviour::new(ping),
         })
     }

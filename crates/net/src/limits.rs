@@ -26,6 +26,9 @@ pub const REQUESTS_PER_SECOND: u64 = 100;
 /// Streams of one kind open on one connection, both ways: ours, the peer's,
 /// and one each that is just closing.
 pub const EXCHANGE_STREAMS: usize = 4;
+/// The same for statements, which do not wait for each other: as a connection opens, each side asks, greets, and may
+/// have a heartbeat due.
+pub const STATEMENT_STREAMS: usize = 8;
 
 /// Connections with one peer. A second one would split the gossip streams.
 pub const CONNECTIONS_PER_PEER: u32 = 1;
@@ -44,8 +47,8 @@ pub const HANDSHAKE_TIME: Duration = Duration::from_secs(5);
 /// not is dialled afresh, since it would hear nothing from us.
 pub const JOIN_TIME: Duration = Duration::from_secs(5);
 /// Streams on one connection: three topics both ways, ping both ways, and four
-/// for each kind of request, twice over for those that are being replaced; and the eight of a link.
-pub const STREAMS: usize = 40;
+/// for each kind of request, twice over for those that are being replaced; the eight of a link, and statements.
+pub const STREAMS: usize = 40 + STATEMENT_STREAMS;
 /// Streams whose protocol a peer has not yet named.
 pub const STREAMS_NEGOTIATING: usize = 16;
 /// Handler events that a connection may queue before it stops reading: with

@@ -208,3 +208,17 @@ async fn a_statement_reaches_whom_it_is_for() {
         assert_eq!(node.until("hears what is for all", first).await, 1);
     }
 }
+
+/// The two questions of a new connection may still be open.
+#[tokio::test]
+async fn no_statement_is_lost_of_those_that_a_new_connection_brings() {
+    let mut nodes = connected(&[96, 97]).await;
+    let (peer, statements) = (nodes[0].name, Vec::from_iter((0..6).map(|number| vec![number])));
+    for statement in &statements {
+        nodes[0].handle.state(None, statement.clone()).unwrap();
+    }
+    for bytes in statements {
+        let stated = Event::Stated { peer, bytes };
+        nodes[1].until("hears each statement", |event| (*event == stated).then_some(())).await;
+    }
+}
