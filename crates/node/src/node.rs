@@ -24,7 +24,7 @@ mod verification;
 use std::{collections::VecDeque, future::ready, sync::Arc, time::Duration};
 
 use plenary_consensus::{CommitCertificate, Effect, Input, Message, Replica, Round};
-use plenary_core::{Block, Height, VerifiedRecord, record::type_of};
+use plenary_core::{Block, Height, Moment, VerifiedRecord, record::type_of};
 use plenary_net::{Event as NetEvent, Events, Handle, PeerName};
 use plenary_procedure::{
     execute::{Base as _, Delta, ExecuteError, Trial},
@@ -265,9 +265,7 @@ impl Node {
             Effect::Sync => self.signer.sync()?,
             Effect::Send(message) => self.send(&message),
             Effect::Build { height, round, time } => {
-                let is_held = self.pacing.holds(self.mempool.len(), clock::now());
-                let block =
-                    if is_held { None } else { self.executor.build((height, round, time), &mut self.mempool)? };
+                let block = self.build(height, round, time)?;
                 self.inputs.push_back(Input::Built { height, round, block });
             }
             Effect::Execute(block) => {
@@ -296,6 +294,18 @@ impl Node {
             }
         }
         Ok(())
+    }
+
+    /// The block that this node proposes; none while it pauses, or has nothing to put into one.
+    fn build(&mut self, height: Height, round: Round, time: Moment) -> Result<Option<Arc<Block>>, NodeError> {
+        if self.pacing.holds(self.mempool.len(), clock::now()) {
+            return Ok(None);
+        }
+        // Records that are here, but whose worker has given way, would wait for a whole further block.
+        if self.mempool.len() < pacing::ENOUGH {
+            self.take_arrivals(0)?;
+        }
+        self.executor.build((height, round, time), &mut self.mempool)
     }
 
     fn commit(&mut self, block: &Block, certificate: &CommitCertificate) -> Result<(), NodeError> {

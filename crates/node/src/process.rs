@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use rustix::process::{Resource, Rlimit, setrlimit};
+use rustix::process::{Resource, Rlimit, nice, setrlimit};
 
 /// Sees to it that a crash writes no keys to the disk, as far as the system lets it.
 pub fn forbid_core_dumps() {
@@ -10,6 +10,12 @@ pub fn forbid_core_dumps() {
     setrlimit(Resource::Core, Rlimit { current: Some(0), maximum: Some(0) }).unwrap_or_default();
     // A collector that takes dumps through a pipe is not bound by that limit; this leaves all memory out of them.
     drop(fs::write("/proc/self/coredump_filter", "0"));
+}
+
+/// Lets the calling thread, and no other, run when those of usual priority leave it room, or a tenth as much as they.
+pub(crate) fn give_way() {
+    // Where the system does not allow it, the thread only competes as before.
+    nice(10).ok();
 }
 
 /// Whether the process is meant to outlive its terminal, as under `nohup`.

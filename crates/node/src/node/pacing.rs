@@ -12,7 +12,7 @@ const RECORDS_PER_MS: usize = 2;
 const PAUSE_MS_MAX: u64 = 12;
 
 /// So many waiting records are worth a block at once.
-const ENOUGH: usize = 256;
+pub(crate) const ENOUGH: usize = 256;
 
 /// The pause after the last block.
 #[derive(Debug, Default)]

@@ -1,7 +1,8 @@
 //! Record files that other nodes have sent, read and verified beside the loop.
 //!
 //! Workers only get ahead of the loop: once it needs a batch, it does what is left of that itself. So nothing waits
-//! for a worker that has not begun, and what a file comes to does not depend on who looked at it.
+//! for a worker, and what a file comes to does not depend on who looked at it. That lets workers give way to other
+//! threads: on busy cores, the block that is being decided goes before the records of the next.
 
 use std::{
     num::NonZero,
@@ -19,6 +20,7 @@ use tokio::sync::Notify;
 
 use crate::{
     error::NodeError,
+    process,
     shared::stages::{Stage, Stages},
 };
 
@@ -54,7 +56,8 @@ impl Batch {
     /// All records in their order, or what is wrong with the first file that is none.
     pub(crate) fn finish(&self) -> Result<Vec<VerifiedRecord>, RecordError> {
         self.work();
-        self.files.iter().map(|(bytes, verified)| verified.get_or_init(|| verify(bytes)).clone()).collect()
+        // A worker may have lost its core in the middle of a file.
+        self.files.iter().map(|(bytes, verified)| verified.get().cloned().unwrap_or_else(|| verify(bytes))).collect()
     }
 
     fn work(&self) {
@@ -85,6 +88,7 @@ impl Verifiers {
             let (waiting, progress, stages) = (Arc::clone(&waiting), Arc::clone(&progress), stages.clone());
             let next = move || waiting.lock().unwrap_or_else(PoisonError::into_inner).recv().ok();
             let work = move || {
+                process::give_way();
                 for batch in std::iter::from_fn(next) {
                     let _stage = stages.enter(Stage::Receive);
                     batch.work();
@@ -111,6 +115,13 @@ impl Verifiers {
 
 #[cfg(test)]
 mod tests {
+    use std::{
+        fs::{self, DirEntry},
+        time::Duration,
+    };
+
+    use rustix::process::{Pid, getpriority_process};
+
     use super::*;
     use crate::testing::record;
 
@@ -126,6 +137,41 @@ mod tests {
             verifiers.progress().await;
         }
         assert_eq!(left.finish().as_ref(), Ok(&records));
+    }
+
+    #[test]
+    fn a_batch_is_finished_while_a_worker_stands_still_in_one_of_its_files() {
+        let records = [1, 2].map(|number| record("a", number));
+        let batch = Batch::of(records.iter().map(|record| record.file().bytes().to_vec()));
+        let ((stand, stands), (finish, finished)) = (mpsc::channel(), mpsc::channel());
+        let (bytes, verified) = &batch.files[batch.next.fetch_add(1, Ordering::Relaxed)];
+        let slowly = move || {
+            stand.send(()).unwrap();
+            // The time only ends a test that would hang.
+            finished.recv_timeout(Duration::from_secs(60)).expect("the worker is waited for");
+            verify(bytes)
+        };
+        thread::scope(|scope| {
+            scope.spawn(|| verified.get_or_init(slowly));
+            stands.recv().unwrap();
+            assert_eq!(batch.finish().unwrap(), records);
+            finish.send(()).unwrap();
+        });
+    }
+
+    #[tokio::test]
+    async fn workers_give_way_and_the_loop_does_not() {
+        let own = getpriority_process(None).unwrap();
+        let verifiers = Verifiers::start(&Stages::default()).unwrap();
+        assert!(verifiers.begin(&Batch::of([b"no record".as_slice(); FIRST_WORKER])));
+        verifiers.progress().await;
+        let niceness = |thread: DirEntry| {
+            fs::read_to_string(thread.path().join("comm")).ok().filter(|name| name == "verify\n")?;
+            getpriority_process(Some(Pid::from_raw(thread.file_name().to_str()?.parse().ok()?)?)).ok()
+        };
+        let workers = Vec::from_iter(fs::read_dir("/proc/self/task").unwrap().flatten().filter_map(niceness));
+        assert!(workers.contains(&(own + 10).min(19)), "{workers:?}");
+        assert_eq!(getpriority_process(None), Ok(own));
     }
 
     #[test]
