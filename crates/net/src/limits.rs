@@ -51,8 +51,8 @@ pub const JOIN_TIME: Duration = Duration::from_secs(5);
 pub const STREAMS: usize = 40 + STATEMENT_STREAMS;
 /// Streams whose protocol a peer has not yet named.
 pub const STREAMS_NEGOTIATING: usize = 16;
-/// Handler events that a connection may queue before it stops reading: with
-/// this the peer's own TCP window slows a flood, and no one else's.
+/// Handler events that a connection may queue before its protocols stop reading: with
+/// this the windows of the peer's own streams slow a flood, and no one else's.
 pub const CONNECTION_EVENTS: usize = 16;
 
 /// How often a connection is probed.
