@@ -5,66 +5,107 @@
 //! way it wakes when a stream opens, when the connection ends, and for what its own protocols read.
 
 use std::{
-    future::poll_fn,
+    convert::Infallible,
+    future::{self, Ready, poll_fn},
     io,
     pin::Pin,
     task::{Context, Poll, ready},
 };
 
 use libp2p::{
-    core::muxing::{StreamMuxer, StreamMuxerBox, StreamMuxerEvent, StreamMuxerExt as _, SubstreamBox},
-    futures::FutureExt as _,
+    core::{
+        muxing::{StreamMuxer, StreamMuxerEvent},
+        upgrade::{InboundConnectionUpgrade, OutboundConnectionUpgrade, UpgradeInfo},
+    },
+    futures::{AsyncRead, AsyncWrite, FutureExt as _},
 };
 use tokio::{
     sync::{mpsc, oneshot},
     task::JoinSet,
 };
+use yamux::{Config, Connection, ConnectionError, Mode, Stream};
 
-use crate::limits::STREAMS;
+use crate::limits::{CONNECTION_WINDOW_BYTES, STREAM_FRAME_BYTES, STREAMS};
 
 /// The wish for a new stream, and where it goes.
-type Order = oneshot::Sender<SubstreamBox>;
+type Order = oneshot::Sender<Stream>;
+
+/// What libp2p's own Yamux is to a peer. That one cannot be set, and lets a peer fill a gibibyte.
+#[derive(Clone, Copy)]
+pub(crate) struct Yamux;
+
+impl UpgradeInfo for Yamux {
+    type Info = &'static str;
+    type InfoIter = [Self::Info; 1];
+
+    fn protocol_info(&self) -> Self::InfoIter {
+        ["/yamux/1.0.0"]
+    }
+}
+
+impl<C: AsyncRead + AsyncWrite + Send + Unpin + 'static> InboundConnectionUpgrade<C> for Yamux {
+    type Output = Multiplexer;
+    type Error = Infallible;
+    type Future = Ready<Result<Multiplexer, Infallible>>;
+
+    fn upgrade_inbound(self, socket: C, _: Self::Info) -> Self::Future {
+        future::ready(Ok(Multiplexer::start(socket, Mode::Server)))
+    }
+}
+
+impl<C: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgrade<C> for Yamux {
+    type Output = Multiplexer;
+    type Error = Infallible;
+    type Future = Ready<Result<Multiplexer, Infallible>>;
+
+    fn upgrade_outbound(self, socket: C, _: Self::Info) -> Self::Future {
+        future::ready(Ok(Multiplexer::start(socket, Mode::Client)))
+    }
+}
 
 /// What libp2p has of a connection. The task ends when this is dropped.
 pub(crate) struct Multiplexer {
-    inbound: mpsc::Receiver<SubstreamBox>,
+    inbound: mpsc::Receiver<Stream>,
     /// None once the connection is to be closed.
     orders: Option<mpsc::Sender<Order>>,
-    ordered: Option<oneshot::Receiver<SubstreamBox>>,
-    task: JoinSet<io::Result<()>>,
+    ordered: Option<oneshot::Receiver<Stream>>,
+    task: JoinSet<yamux::Result<()>>,
 }
 
 impl Multiplexer {
-    /// Has a task of the current runtime carry the streams of `connection`.
-    pub(crate) fn start(connection: StreamMuxerBox) -> Self {
+    /// Has a task of the current runtime carry streams over `socket`.
+    fn start(socket: impl AsyncRead + AsyncWrite + Send + Unpin + 'static, mode: Mode) -> Self {
+        let mut config = Config::default();
+        config.set_max_num_streams(STREAMS).set_split_send_size(STREAM_FRAME_BYTES);
+        config.set_max_connection_receive_window(Some(CONNECTION_WINDOW_BYTES));
         // A connection has no more streams than that, so there is room for each.
         let (opened, inbound) = mpsc::channel(STREAMS);
         let (orders, taken) = mpsc::channel(1);
         let mut task = JoinSet::new();
-        task.spawn(carry(connection, opened, taken));
+        task.spawn(carry(Connection::new(socket, config, mode), opened, taken));
         Self { inbound, orders: Some(orders), ordered: None, task }
     }
 
     /// How the task has ended.
-    fn poll_end(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        self.task.poll_join_next(cx).map(|ended| ended.transpose()?.unwrap_or(Ok(())))
+    fn poll_end(&mut self, cx: &mut Context<'_>) -> Poll<yamux::Result<()>> {
+        self.task.poll_join_next(cx).map(|ended| ended.transpose().map_err(io::Error::from)?.unwrap_or(Ok(())))
     }
 
     /// Why the connection gives no more streams.
-    fn poll_failure<T>(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<T>> {
-        self.poll_end(cx).map(|ended| ended.and(Err(io::ErrorKind::NotConnected.into())))
+    fn poll_failure<T>(&mut self, cx: &mut Context<'_>) -> Poll<yamux::Result<T>> {
+        self.poll_end(cx).map(|ended| ended.and(Err(ConnectionError::Closed)))
     }
 }
 
 impl StreamMuxer for Multiplexer {
-    type Substream = SubstreamBox;
-    type Error = io::Error;
+    type Substream = Stream;
+    type Error = ConnectionError;
 
-    fn poll_inbound(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<SubstreamBox>> {
+    fn poll_inbound(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<yamux::Result<Stream>> {
         ready!(self.inbound.poll_recv(cx)).map_or_else(|| self.poll_failure(cx), |stream| Poll::Ready(Ok(stream)))
     }
 
-    fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<SubstreamBox>> {
+    fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<yamux::Result<Stream>> {
         let own = self.get_mut();
         let ordered = own.ordered.get_or_insert_with(|| {
             let (order, ordered) = oneshot::channel();
@@ -77,42 +118,43 @@ impl StreamMuxer for Multiplexer {
         answer.map_or_else(|_| own.poll_failure(cx), |stream| Poll::Ready(Ok(stream)))
     }
 
-    fn poll_close(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+    fn poll_close(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<yamux::Result<()>> {
         self.orders = None;
         self.poll_end(cx)
     }
 
-    fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<StreamMuxerEvent>> {
+    fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<yamux::Result<StreamMuxerEvent>> {
         self.poll_failure(cx)
     }
 }
 
 /// Moves the bytes of all streams, and hands over new ones, until the orders end.
 async fn carry(
-    mut connection: StreamMuxerBox,
-    opened: mpsc::Sender<SubstreamBox>,
+    mut connection: Connection<impl AsyncRead + AsyncWrite + Unpin>,
+    opened: mpsc::Sender<Stream>,
     mut orders: mpsc::Receiver<Order>,
-) -> io::Result<()> {
+) -> yamux::Result<()> {
     let mut order: Option<Order> = None;
-    let carrying = poll_fn(|cx| -> Poll<io::Result<()>> {
+    let carrying = poll_fn(|cx| -> Poll<yamux::Result<()>> {
         loop {
             match orders.poll_recv(cx) {
                 Poll::Ready(Some(next)) => order = Some(next),
                 Poll::Ready(None) => return Poll::Ready(Ok(())),
                 Poll::Pending => {
                     if order.is_some()
-                        && let Poll::Ready(stream) = connection.poll_outbound_unpin(cx)?
+                        && let Poll::Ready(stream) = connection.poll_new_outbound(cx)?
                     {
                         drop(order.take().map(|order| order.send(stream)));
                     }
                     // Yamux does all its work while it is asked for the next stream of the peer.
-                    drop(opened.try_send(ready!(connection.poll_inbound_unpin(cx))?));
+                    let stream = ready!(connection.poll_next_inbound(cx)).ok_or(ConnectionError::Closed)??;
+                    drop(opened.try_send(stream));
                 }
             }
         }
     });
     carrying.await?;
-    connection.close().await
+    poll_fn(|cx| connection.poll_close(cx)).await
 }
 
 #[cfg(test)]
@@ -130,11 +172,16 @@ mod tests {
         Transport as _,
         core::{
             Endpoint,
+            muxing::{StreamMuxerBox, StreamMuxerExt as _, SubstreamBox},
             transport::{DialOpts, ListenerId, PortUse},
         },
         futures::{AsyncReadExt as _, AsyncWriteExt as _, StreamExt as _},
+        tcp,
     };
-    use tokio::time::timeout;
+    use tokio::{
+        net::{TcpListener, TcpStream},
+        time::{sleep, timeout},
+    };
 
     use super::*;
     use crate::{
@@ -209,5 +256,41 @@ mod tests {
             };
             assert_eq!(timeout(PATIENCE, ending).await, Ok(0), "closed: {is_closed}");
         }
+    }
+
+    /// Both ends of a connection, the first of which takes the other to be on another continent.
+    async fn long_connection() -> (StreamMuxerBox, StreamMuxerBox) {
+        const ROUND_TRIP: Duration = Duration::from_millis(500);
+        let start = |socket: TcpStream, mode| {
+            socket.set_nodelay(true).unwrap();
+            StreamMuxerBox::new(Multiplexer::start(tcp::tokio::TcpStream(socket), mode))
+        };
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let one = start(TcpStream::connect(listener.local_addr().unwrap()).await.unwrap(), Mode::Client);
+        let (other, _) = listener.accept().await.unwrap();
+        // The first thing that Yamux sends is the probe by which it measures the distance.
+        other.peek(&mut [0]).await.unwrap();
+        sleep(ROUND_TRIP).await;
+        (one, start(other, Mode::Server))
+    }
+
+    #[tokio::test]
+    async fn a_distant_peer_may_send_ahead_of_what_is_read_up_to_a_bound() {
+        let (mut one, mut other) = long_connection().await;
+        let (mut reading, mut writing) = stream(&mut one, &mut other).await;
+        let (sent, mut came) = (vec![7; 1 << 20], vec![0; 1 << 20]);
+        // Without a bound, the window would double until it held half of this.
+        for _ in 0..256 {
+            tokio::try_join!(writing.write_all(&sent), reading.read_exact(&mut came)).unwrap();
+        }
+        let (mut unread, mut before) = (0_usize, None);
+        while before.replace(unread) != Some(unread) {
+            // What is on its way has arrived once a further stream has gone there, and one has come back.
+            drop((stream(&mut one, &mut other).await, stream(&mut other, &mut one).await));
+            while let Some(written) = writing.write(&sent).now_or_never() {
+                unread = unread.saturating_add(written.unwrap());
+            }
+        }
+        assert!((sent.len()..=CONNECTION_WINDOW_BYTES).contains(&unread), "{unread}");
     }
 }

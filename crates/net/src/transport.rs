@@ -6,28 +6,19 @@ use libp2p::{
     Multiaddr, PeerId, Transport as _,
     core::{muxing::StreamMuxerBox, transport::Boxed, upgrade::Version},
     multiaddr::Protocol,
-    noise, tcp, yamux,
+    noise, tcp,
 };
 
-use crate::{
-    error::Error,
-    identity::Identity,
-    limits::{HANDSHAKE_TIME, STREAMS},
-    multiplexer::Multiplexer,
-};
+use crate::{error::Error, identity::Identity, limits::HANDSHAKE_TIME, multiplexer::Yamux};
 
 /// The only transport of a node. There is no name resolution in it.
 pub(crate) fn transport(identity: &Identity) -> Result<Boxed<(PeerId, StreamMuxerBox)>, Error> {
     let noise = noise::Config::new(identity.keypair()).map_err(|_| Error::Settings)?;
-    let mut yamux = yamux::Config::default();
-    yamux.set_max_num_streams(STREAMS);
     Ok(tcp::tokio::Transport::new(tcp::Config::new().nodelay(true))
         .upgrade(Version::V1)
         .authenticate(noise)
-        .multiplex(yamux)
+        .multiplex(Yamux)
         .timeout(HANDSHAKE_TIME)
-        .boxed()
-        .map(|(peer, streams), _| (peer, StreamMuxerBox::new(Multiplexer::start(streams))))
         .boxed())
 }
 
