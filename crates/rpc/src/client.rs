@@ -14,7 +14,7 @@ use hyper::{
 };
 use plenary_core::{Digest, Height, MemberKey, Name, Subject, Tile};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value, json, value::RawValue};
 use thiserror::Error;
 use tokio::{
     sync::Mutex,
@@ -197,8 +197,9 @@ pub struct Client {
 }
 
 #[derive(Deserialize)]
-struct Answer {
-    result: Option<Value>,
+struct Answer<'a> {
+    #[serde(borrow)]
+    result: Option<&'a RawValue>,
     error: Option<ErrorMember>,
 }
 
@@ -236,9 +237,7 @@ impl Client {
 
     /// Calls any method with parameters by name.
     pub async fn call(&self, method: &str, params: Value, wait: Duration) -> Result<Value, ClientError> {
-        let call = Call::new(method, params);
-        let (_, body) = self.send(Sent::call(&call), CALL_TIMEOUT.saturating_add(wait)).await?;
-        self.answer(&body)
+        self.call_for(method, params, wait).await
     }
 
     /// `GET /tile/…`: a tile of the log, byte for byte
@@ -326,7 +325,7 @@ impl Client {
         wait: Duration,
     ) -> Result<Events, ClientError> {
         let params = json!({ "after": after, "wait_ms": wait_ms(wait), "filter": filter });
-        self.read(self.call("events_list", params, wait).await?)
+        self.call_for("events_list", params, wait).await
     }
 
     /// `ledger_getCheckpoint`
@@ -342,7 +341,7 @@ impl Client {
     /// `ledger_submitRecord`; waits for finality as long as `wait`, nine seconds at most
     pub async fn submit(&self, record: &str, wait: Duration) -> Result<Submission, ClientError> {
         let params = json!({ "record": record, "wait_ms": wait_ms(wait) });
-        self.read(self.call("ledger_submitRecord", params, wait).await?)
+        self.call_for("ledger_submitRecord", params, wait).await
     }
 
     /// What the rules would find of a record's line; `key` is that of one of its signers, counted from zero.
@@ -351,13 +350,13 @@ impl Client {
             Some((signer, key)) => json!({ "record": line, "key": key.to_string(), "signer": signer }),
             None => json!({ "record": line }),
         };
-        self.read(self.call("ledger_previewRecord", params, Duration::ZERO).await?)
+        self.call_for("ledger_previewRecord", params, Duration::ZERO).await
     }
 
     /// `ledger_submitRecord` for many records in one batch, none of which is waited for; an answer for each
     pub async fn submit_all(&self, records: &[&str]) -> Result<Vec<Result<Submission, ClientError>>, ClientError> {
         let (_, body) = self.send(Sent::submissions(records), CALL_TIMEOUT).await?;
-        let Ok(answers) = serde_json::from_slice::<Vec<Answer>>(&body) else {
+        let Ok(answers) = serde_json::from_slice::<Vec<Answer<'_>>>(&body) else {
             // A batch that is refused as a whole has one answer.
             return self.answer(&body).and_then(|_| Err(self.protocol(ProtocolProblem::Form)));
         };
@@ -371,14 +370,14 @@ impl Client {
     /// `ledger_getSubmission`; waits for finality as long as `wait`, nine seconds at most
     pub async fn submission(&self, id: Digest, wait: Duration) -> Result<Submission, ClientError> {
         let params = json!({ "id": id.to_string(), "wait_ms": wait_ms(wait) });
-        self.read(self.call("ledger_getSubmission", params, wait).await?)
+        self.call_for("ledger_getSubmission", params, wait).await
     }
 
     /// `group_get`; the ledger's only group if none is named
     pub async fn group(&self, name: Option<&Name>) -> Result<Group, ClientError> {
         let mut params = Map::new();
         params.extend(name.map(|name| ("group".to_owned(), name.as_str().into())));
-        self.read(self.call("group_get", Value::Object(params), Duration::ZERO).await?)
+        self.call_for("group_get", Value::Object(params), Duration::ZERO).await
     }
 
     /// `group_list`
@@ -459,7 +458,7 @@ impl Client {
     pub async fn dossier(&self, subject: &Subject, since: Option<u64>) -> Result<Dossier, ClientError> {
         let mut params = Map::from_iter([("subject".to_owned(), subject.to_string().into())]);
         params.extend(since.map(|since| ("since".to_owned(), since.into())));
-        self.read(self.call("proof_getDossier", Value::Object(params), Duration::ZERO).await?)
+        self.call_for("proof_getDossier", Value::Object(params), Duration::ZERO).await
     }
 
     /// `proof_getDossier`, as it was kept when the last approval was final
@@ -472,13 +471,24 @@ impl Client {
         self.ask("rpc.discover", []).await
     }
 
+    /// Calls a method for a result of a known form.
+    async fn call_for<T: DeserializeOwned>(
+        &self,
+        method: &str,
+        params: Value,
+        wait: Duration,
+    ) -> Result<T, ClientError> {
+        let (_, body) = self.send(Sent::call(&Call::new(method, params)), CALL_TIMEOUT.saturating_add(wait)).await?;
+        self.read(self.answer(&body)?)
+    }
+
     async fn ask<T: DeserializeOwned, const N: usize>(
         &self,
         method: &str,
         params: [(&str, Value); N],
     ) -> Result<T, ClientError> {
         let params = params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-        self.read(self.call(method, Value::Object(params), Duration::ZERO).await?)
+        self.call_for(method, Value::Object(params), Duration::ZERO).await
     }
 
     async fn list<T: DeserializeOwned>(
@@ -491,22 +501,22 @@ impl Client {
         params.extend(of.map(|(name, value)| (name.to_owned(), value.into())));
         params.extend(part.limit.map(|limit| ("limit".to_owned(), limit.into())));
         params.extend(part.cursor.as_ref().map(|cursor| ("cursor".to_owned(), cursor.as_str().into())));
-        self.read(self.call(method, Value::Object(params), Duration::ZERO).await?)
+        self.call_for(method, Value::Object(params), Duration::ZERO).await
     }
 
-    fn read<T: DeserializeOwned>(&self, result: Value) -> Result<T, ClientError> {
-        serde_json::from_value(result).map_err(|_| self.protocol(ProtocolProblem::Form))
+    fn read<T: DeserializeOwned>(&self, result: &RawValue) -> Result<T, ClientError> {
+        serde_json::from_str(result.get()).map_err(|_| self.protocol(ProtocolProblem::Form))
     }
 
     pub(crate) fn protocol(&self, problem: ProtocolProblem) -> ClientError {
         ClientError::Protocol { url: self.url(), problem }
     }
 
-    fn answer(&self, body: &[u8]) -> Result<Value, ClientError> {
+    fn answer<'a>(&self, body: &'a [u8]) -> Result<&'a RawValue, ClientError> {
         self.result(serde_json::from_slice(body).map_err(|_| self.protocol(ProtocolProblem::NotJsonRpc))?)
     }
 
-    fn result(&self, answer: Answer) -> Result<Value, ClientError> {
+    fn result<'a>(&self, answer: Answer<'a>) -> Result<&'a RawValue, ClientError> {
         match answer {
             Answer { error: Some(error), .. } => Err(refused(error)),
             Answer { result: Some(result), .. } => Ok(result),
