@@ -7,7 +7,7 @@
 #   bash node-config/run.sh package    a Debian package of Plenary (the profile is dist, or the one that is given)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export PATH="$HOME/.cargo/bin:$PATH"
+export PATH="$PWD/node-config/compiler:$HOME/.cargo/bin:$PATH"
 X86_64=x86_64-unknown-linux-gnu
 
 as_root() {
@@ -44,12 +44,13 @@ rust() { # through rustup, since Debian 12's own is too old
 }
 
 to_build() { # and what is wanted besides
-  install g++ make pkg-config libclang-dev openssl openssh-client "$@"
+  install clang g++ make pkg-config libclang-dev openssl openssh-client "$@"
   rust
 }
 
 to_test() { # besides: a browser, other people's verifiers, a wrong clock, a proxy, and what judges service and package
-  to_build ca-certificates chromium curl faketime python3-venv shellcheck systemd xz-utils $(command -v npm >/dev/null || echo nodejs npm)
+  to_build ca-certificates chromium curl faketime python3-venv shellcheck systemd xz-utils
+  command -v npm >/dev/null || install nodejs npm
   command -v promtool >/dev/null || install_alone prometheus usr/bin/promtool
   command -v nginx >/dev/null || install_alone nginx usr/sbin/nginx
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked

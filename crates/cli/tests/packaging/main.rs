@@ -4,6 +4,7 @@
 //! package itself is tried where root runs the tests and `cargo-deb` is there.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::panic, reason = "a failing test may panic")]
 
+mod compiler;
 mod deb;
 
 use std::{
