@@ -52,8 +52,6 @@ pub const STREAMS: usize = 40 + STATEMENT_STREAMS;
 /// Bytes that a peer may send on all streams of a connection ahead of what we read. Each stream has 256 KiB of them;
 /// the rest goes to those that are read faster than a distant peer hears of it, and is enough for several responses.
 pub const CONNECTION_WINDOW_BYTES: usize = 32 * MIB;
-/// Bytes of a stream that leave in one piece: nearly what a message of Noise holds, since each costs a system call.
-pub const STREAM_FRAME_BYTES: usize = 60 * KIB;
 /// Streams whose protocol a peer has not yet named.
 pub const STREAMS_NEGOTIATING: usize = 16;
 /// Handler events that a connection may queue before its protocols stop reading: with

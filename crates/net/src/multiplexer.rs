@@ -25,7 +25,7 @@ use tokio::{
 };
 use yamux::{Config, Connection, ConnectionError, Mode, Stream};
 
-use crate::limits::{CONNECTION_WINDOW_BYTES, STREAM_FRAME_BYTES, STREAMS};
+use crate::limits::{CONNECTION_WINDOW_BYTES, STREAMS};
 
 /// The wish for a new stream, and where it goes.
 type Order = oneshot::Sender<Stream>;
@@ -76,8 +76,7 @@ impl Multiplexer {
     /// Has a task of the current runtime carry streams over `socket`.
     fn start(socket: impl AsyncRead + AsyncWrite + Send + Unpin + 'static, mode: Mode) -> Self {
         let mut config = Config::default();
-        config.set_max_num_streams(STREAMS).set_split_send_size(STREAM_FRAME_BYTES);
-        config.set_max_connection_receive_window(Some(CONNECTION_WINDOW_BYTES));
+        config.set_max_num_streams(STREAMS).set_max_connection_receive_window(Some(CONNECTION_WINDOW_BYTES));
         // A connection has no more streams than that, so there is room for each.
         let (opened, inbound) = mpsc::channel(STREAMS);
         let (orders, taken) = mpsc::channel(1);
