@@ -101,7 +101,7 @@ package() { # profile, whose folder has the same name, but for dev
   host=$(rustc --print host-tuple)
   local built=$target/$folder program=$target/$host/$folder/plenary
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked
-  # RocksDB's C++ is most of a build, and gains little from what makes these differ.
+  # RocksDB's C++ is two fifths of a build, and gains little from what makes these differ.
   ROCKSDB_LIB_DIR=$(shared_rocksdb)
   PLENARY_COMMIT=$(git rev-parse HEAD || echo unknown)
   export PLENARY_COMMIT ROCKSDB_LIB_DIR ROCKSDB_STATIC=1
