@@ -52,6 +52,11 @@ fn the_benchmark_measures_and_cleans_up() {
         let expected = number("/saturation/records_per_second") / limit;
         assert!((number(ratio) - expected).abs() <= 0.005_1, "{ratio}: {figures}");
     }
+    for row in ["/latency/0", "/latency/1", "/latency/2"] {
+        let [ms, pace, verifications] =
+            ["p50_ms", "verified_per_core_second", "p50_verifications"].map(|it| number(&format!("{row}/{it}")));
+        assert!((verifications - ms * pace / 1_000.0).abs() <= 0.51, "{row} has its own pace: {figures}");
+    }
     assert_eq!(number("/setting/validators").to_bits(), 4.0_f64.to_bits());
     assert_eq!(number("/latency/0/rate").to_bits(), 20.0_f64.to_bits());
     assert_eq!([0, 1, 2].map(|row| figures["latency"][row]["batch"].as_u64()), [1, 1, 20].map(Some));

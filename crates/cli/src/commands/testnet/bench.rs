@@ -117,7 +117,7 @@ impl Bench<'_> {
         let workload = Workload::new(network, (self.machine.now(), recorded))?;
         // Few networks come near the limit: verifying is not all that they do.
         let ceiling = self.limit.records_per_second.saturating_mul(3) / 5;
-        let mut load = Load { args, network, workload, ceiling, verified: self.limit.verified_per_core_second };
+        let mut load = Load { args, network, workload, ceiling };
         if recorded == 0 {
             group::found(&load, self.machine).await?;
         }

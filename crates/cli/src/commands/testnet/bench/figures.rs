@@ -213,9 +213,11 @@ pub struct Latency {
     pub p50_ms: f64,
     /// 99 of 100 records took no longer.
     pub p99_ms: f64,
-    /// The first of these two, as the strict verifications that one core makes in that time.
+    /// Signatures that one core verified in a second of its time meanwhile.
+    pub verified_per_core_second: u64,
+    /// `p50_ms`, as the strict verifications that one core made in that time.
     pub p50_verifications: f64,
-    /// The second.
+    /// The same of `p99_ms`.
     pub p99_verifications: f64,
     /// No record took longer.
     pub max_ms: f64,
@@ -316,7 +318,7 @@ impl Figures {
             ("in all", saturation.settled.as_ref().map(Settled::text).unwrap_or_default()),
         ];
         let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
-        let rows = latency.iter().map(Latency::row);
+        let rows = latency.iter().map(|it| it.row(saturation));
         text.push_str("latency\n");
         let heading = [
             "SENT/s",
@@ -329,6 +331,7 @@ impl Figures {
             "p50 VERIFIED",
             "p99 VERIFIED",
             "IN A CALL",
+            "LOAD",
         ];
         text.push_str(&text::table(&heading, rows));
         text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
@@ -483,7 +486,9 @@ pub fn ms(time: Duration) -> u64 {
 }
 
 impl Latency {
-    fn row(&self) -> Vec<String> {
+    fn row(&self, saturation: &Saturation) -> Vec<String> {
+        let sent = (self.rate, self.verified_per_core_second);
+        let load = load(sent, (saturation.records_per_second, saturation.verified_per_core_second));
         vec![
             self.rate.to_string(),
             self.final_per_second.to_string(),
@@ -495,8 +500,14 @@ impl Latency {
             self.p50_verifications.to_string(),
             self.p99_verifications.to_string(),
             self.batch.to_string(),
+            load.to_string(),
         ]
     }
+}
+
+/// One rate as a part of another, had the machine been as fast for both; each comes with its pace of verifying.
+fn load((rate, pace): (u64, u64), (most, its_pace): (u64, u64)) -> f64 {
+    ratio(rate, most.saturating_mul(pace).checked_div(its_pace).unwrap_or_default())
 }
 
 /// A count as a real number.
@@ -507,4 +518,19 @@ pub fn real(count: u64) -> f64 {
 /// `part` of `whole`, to two digits after the point; zero if there is no whole.
 pub fn ratio(part: u64, whole: u64) -> f64 {
     if whole == 0 { 0.0 } else { (real(part) / real(whole) * 100.0).round() / 100.0 }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_rate_is_a_greater_load_on_a_machine_that_has_slowed_down() {
+        //    the pace now, the pace at saturation, the load
+        for (now, then, expected) in
+            [(20_000, 20_000, "0.7"), (10_000, 20_000, "1.4"), (20_000, 10_000, "0.35"), (20_000, 0, "0")]
+        {
+            assert_eq!(load((2_800, now), (4_000, then)).to_string(), expected, "{now} {then}");
+        }
+    }
 }

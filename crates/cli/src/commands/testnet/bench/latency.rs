@@ -23,6 +23,7 @@ use tokio::{
 
 use super::{
     figures::{Latency, real},
+    gauge::Gauge,
     nodes::Nodes,
 };
 use crate::problem::Problem;
@@ -47,8 +48,6 @@ pub struct LatencyRun {
     pub rate: u64,
     /// How many are in one call.
     pub batch: u16,
-    /// The signatures that one core verifies in a second.
-    pub verified: u64,
 }
 
 /// Connections to one node.
@@ -65,6 +64,7 @@ impl LatencyRun {
             Arc::new(Pool { url: url.clone(), idle: Mutex::default(), room: Semaphore::new(CONNECTIONS) })
         };
         let pools: Vec<Arc<Pool>> = nodes.urls().iter().map(pool).collect();
+        let gauge = Gauge::start();
         let before = nodes.mark().await?;
         let begun = Instant::now();
         let mut sendings = JoinSet::new();
@@ -92,16 +92,18 @@ impl LatencyRun {
         while let Some(ended) = sendings.join_next().await {
             taken.push(ended.map_err(|_| Problem::Defect("a sender was lost"))??);
         }
+        let verified = gauge.read()?;
         let done = before.until(&nodes.mark().await?, 0);
         let mut known: Vec<Duration> = taken.iter().copied().flatten().collect();
         known.sort_unstable();
-        let verifications = |percent| (at(&known, percent) * real(self.verified) / 1_000.0).round();
+        let verifications = |percent| (at(&known, percent) * real(verified) / 1_000.0).round();
         Ok(Latency {
             rate: self.rate,
             batch: self.batch,
             final_per_second: done.records_per_second,
             p50_ms: at(&known, 50),
             p99_ms: at(&known, 99),
+            verified_per_core_second: verified,
             p50_verifications: verifications(50),
             p99_verifications: verifications(99),
             max_ms: at(&known, 100),

@@ -27,8 +27,6 @@ pub struct Load<'a> {
     pub workload: Workload,
     /// More records than the validators are thought to take in a second; it is raised if they take them all.
     pub ceiling: u64,
-    /// The signatures that one core verifies in a second.
-    pub verified: u64,
 }
 
 impl Load<'_> {
@@ -40,7 +38,7 @@ impl Load<'_> {
     /// Sends records at a steady rate, `batch` of them in a call.
     pub async fn steady(&mut self, (rate, batch): (u64, u16), seconds: u16) -> Result<Latency, Problem> {
         let records = self.workload.make(rate.saturating_mul(seconds.into()))?;
-        LatencyRun { records, rate, batch, verified: self.verified }.run(&self.nodes()?).await
+        LatencyRun { records, rate, batch }.run(&self.nodes()?).await
     }
 
     /// Signs enough for so many to be `offered` in a second, or else for as many as are taken.
