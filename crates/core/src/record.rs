@@ -91,7 +91,7 @@ pub enum RecordError {
 /// A short lower-case name: of a group, an organisation, a participant, a role.
 ///
 /// One to forty letters, digits and `-`, beginning and ending with a letter or digit.
-#[derive(Clone, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Eq, Hash, PartialEq)]
 pub struct Name(ArrayString<{ Self::BYTES_MAX }>);
 
 impl Name {

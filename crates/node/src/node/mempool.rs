@@ -5,9 +5,9 @@
 //! which tells them that it waits. A record that some correct node has sent
 //! and that has waited long enough here is overdue: it goes into a block before
 //! all others, and a proposer that leaves it out finds no votes.
-#![expect(clippy::disallowed_types, reason = "the table is looked into; records are gone through as they arrived")]
+#![expect(clippy::disallowed_types, reason = "the tables are looked into; records are gone through as they arrived")]
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, hash_map::Entry};
 
 use plenary_core::{Digest, Height, Moment, Name, RawRecord, VerifiedRecord};
 use plenary_net::PeerName;
@@ -68,10 +68,10 @@ struct PendingRecord {
 #[derive(Debug, Default)]
 pub(crate) struct Mempool {
     records: HashMap<Digest, PendingRecord>,
-    /// Each signer's records, in the order of their arrival.
-    queues: BTreeMap<Name, BTreeMap<u64, Digest>>,
-    /// All records, in the order of their arrival.
-    arrivals: BTreeMap<u64, Digest>,
+    /// All records with their first signers, in the order of their arrival.
+    arrivals: BTreeMap<u64, (Digest, Name)>,
+    /// How many records wait of each signer.
+    shares: HashMap<Name, usize>,
     next_arrival: u64,
     /// No record lapses before this.
     lasting: Moment,
@@ -93,15 +93,15 @@ impl Mempool {
         let Some(signer) = record.raw().heading().signers.first() else {
             return Err(MempoolError::SignerFull);
         };
-        let queue = self.queues.entry(signer.who.clone()).or_default();
-        if queue.len() >= RECORDS_PER_SIGNER_MAX {
+        let share = self.shares.entry(signer.who.clone()).or_default();
+        if *share >= RECORDS_PER_SIGNER_MAX {
             return Err(MempoolError::SignerFull);
         }
+        *share = share.saturating_add(1);
         let arrival = self.next_arrival;
         self.next_arrival = arrival.saturating_add(1);
-        queue.insert(arrival, id);
         self.lasting = self.lasting.min(record.raw().heading().expires);
-        self.arrivals.insert(arrival, id);
+        self.arrivals.insert(arrival, (id, signer.who.clone()));
         self.records.insert(id, PendingRecord { record, arrival, since: height, senders: Vec::new() });
         self.bytes = bytes;
         Ok(())
@@ -112,7 +112,7 @@ impl Mempool {
     /// node may send records whose signers have no right to them.
     pub(crate) fn has_room_for_others(&self, file: &RawRecord) -> bool {
         let signer = file.heading().signers.first().map(|signer| &signer.who);
-        let of_signer = signer.and_then(|signer| self.queues.get(signer)).map_or(0, BTreeMap::len);
+        let of_signer = signer.and_then(|signer| self.shares.get(signer)).copied().unwrap_or(0);
         self.has_room_for_any() && of_signer < RECORDS_PER_SIGNER_MAX / 2
     }
 
@@ -125,14 +125,12 @@ impl Mempool {
     pub(crate) fn remove(&mut self, id: &Digest) {
         let Some(PendingRecord { record, arrival, .. }) = self.records.remove(id) else { return };
         self.bytes = self.bytes.saturating_sub(record.raw().bytes().len());
-        self.arrivals.remove(&arrival);
-        if let Some(signer) = record.raw().heading().signers.first()
-            && let Some(queue) = self.queues.get_mut(&signer.who)
-        {
-            queue.remove(&arrival);
-            if queue.is_empty() {
-                self.queues.remove(&signer.who);
-            }
+        let Some((_, signer)) = self.arrivals.remove(&arrival) else { return };
+        if let Entry::Occupied(mut share) = self.shares.entry(signer) {
+            match share.get().saturating_sub(1) {
+                0 => share.remove(),
+                fewer => share.insert(fewer),
+            };
         }
     }
 
@@ -192,38 +190,32 @@ impl Mempool {
         ids
     }
 
-    /// The records for a block of `height`, `bytes_max` of them at most: those
-    /// overdue, then the first of every signer, the second of every signer, and so on.
+    /// The records for a block of `height`, `bytes_max` of them at most: those overdue, then the first of every
+    /// signer, the second of every signer, and so on.
     pub(crate) fn candidates(&self, height: Height, enough: usize, bytes_max: usize) -> Vec<&VerifiedRecord> {
-        let mut chosen = Vec::new();
+        let overdue = Vec::from_iter(self.overdue(height, BLOCKS_UNTIL_FIRST, enough));
+        let turns = self.turns(&overdue.iter().map(|record| record.raw().id()).collect());
         let mut bytes = 0_usize;
-        let mut fits = |record: &VerifiedRecord| {
+        let fits = |record: &&VerifiedRecord| {
             bytes = bytes.saturating_add(record.raw().bytes().len());
             bytes <= bytes_max
         };
-        let mut first = BTreeSet::new();
-        for record in self.overdue(height, BLOCKS_UNTIL_FIRST, enough) {
-            if !fits(record) {
-                return chosen;
-            }
-            first.insert(record.raw().id());
-            chosen.push(record);
+        let others = turns.into_iter().filter_map(|id| self.get(id));
+        overdue.into_iter().chain(others).take_while(fits).collect()
+    }
+
+    /// The records but for those that go `first`, one of each signer in a turn.
+    ///
+    /// Within a turn the longest waiting leads, since a turn of many signers is more than a block holds.
+    fn turns(&self, first: &BTreeSet<Digest>) -> Vec<&Digest> {
+        let (mut had, mut turns) = (HashMap::with_capacity(self.shares.len()), Vec::with_capacity(self.len()));
+        for (id, signer) in self.arrivals.values().filter(|(id, _)| !first.contains(id)) {
+            let turn: &mut usize = had.entry(signer).or_default();
+            turns.push((*turn, id));
+            *turn = turn.saturating_add(1);
         }
-        let mut queues: Vec<_> = self.queues.values().map(|queue| queue.values()).collect();
-        while !queues.is_empty() {
-            let mut still = Vec::with_capacity(queues.len());
-            for mut queue in queues {
-                let next = queue.by_ref().find(|id| !first.contains(id));
-                let Some(record) = next.and_then(|id| self.get(id)) else { continue };
-                if !fits(record) {
-                    return chosen;
-                }
-                chosen.push(record);
-                still.push(queue);
-            }
-            queues = still;
-        }
-        chosen
+        turns.sort_by_key(|(turn, _)| *turn);
+        turns.into_iter().map(|(_, id)| id).collect()
     }
 
     /// The waiting record of this id.
@@ -237,7 +229,7 @@ impl Mempool {
     }
 
     fn in_order(&self) -> impl Iterator<Item = &PendingRecord> {
-        self.arrivals.values().filter_map(|id| self.records.get(id))
+        self.arrivals.values().filter_map(|(id, _)| self.records.get(id))
     }
 
     /// How many records wait.
@@ -290,6 +282,15 @@ mod tests {
     }
 
     #[test]
+    fn a_name_gives_no_lead() {
+        let mut mempool = Mempool::default();
+        for (who, number) in [("z", 1), ("z", 2), ("m", 1), ("a", 1), ("a", 2)] {
+            mempool.insert(record(who, number), height(1)).unwrap();
+        }
+        assert_eq!(order(&mempool), ["z1", "m1", "a1", "z2", "a2"]);
+    }
+
+    #[test]
     fn other_nodes_leave_room_for_members() {
         let mut mempool = Mempool::default();
         let height = Height::new(1).unwrap();
@@ -298,6 +299,9 @@ mod tests {
         }
         assert!(!mempool.has_room_for_others(record("a", 9_999).raw()));
         assert!(mempool.has_room_for_others(record("b", 0).raw()));
+        mempool.remove(&record("a", 0).raw().id());
+        assert!(mempool.has_room_for_others(record("a", 9_999).raw()));
+        mempool.insert(record("a", 0), height).unwrap();
         assert!(mempool.insert(record("a", 9_999), height).is_ok(), "a member's own");
     }
 
@@ -308,15 +312,15 @@ mod tests {
         assert_eq!(mempool.expire(Moment::parse("2017-06-08T00:00:00Z").unwrap()), []);
         assert_eq!(mempool.expire(Moment::parse("2017-06-08T00:00:00.001Z").unwrap()).len(), 1);
         assert!(mempool.is_empty());
-        assert_eq!(mempool.bytes, 0);
+        assert_eq!((mempool.bytes, mempool.arrivals.len(), mempool.shares.len()), (0, 0, 0));
     }
 
     #[test]
     fn a_record_that_others_have_too_and_blocks_pass_by_becomes_overdue() {
         let mut mempool = Mempool::default();
-        let [late, lonely, young] = [record("z", 1), record("y", 1), record("a", 1)];
+        let [late, lonely, young] = [record("z", 2), record("z", 1), record("a", 1)];
+        mempool.insert(lonely.clone(), height(3)).unwrap();
         mempool.insert(late.clone(), height(3)).unwrap();
-        mempool.insert(lonely, height(3)).unwrap();
         mempool.insert(young.clone(), height(5)).unwrap();
         for sender in [peer(1), peer(1)] {
             mempool.sent_by(&late.file().id(), sender);
@@ -333,7 +337,7 @@ mod tests {
         assert_eq!(mempool.overdue(height(9), 4, 3).count(), 0, "one sender twice is one node");
 
         let first = |at| mempool.candidates(height(at), 2, usize::MAX)[0].file().id();
-        assert_eq!(first(3 + BLOCKS_UNTIL_FIRST - 1), young.file().id());
+        assert_eq!(first(3 + BLOCKS_UNTIL_FIRST - 1), lonely.file().id());
         assert_eq!(first(3 + BLOCKS_UNTIL_FIRST), late.file().id());
         assert_eq!(mempool.candidates(height(100), 2, usize::MAX).len(), 3, "each once");
 
