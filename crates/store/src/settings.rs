@@ -3,7 +3,7 @@
 use plenary_core::Digest;
 use rocksdb::{
     BlockBasedOptions, Cache, ColumnFamilyDescriptor, DBCompactionStyle, DBCompressionType, DBRecoveryMode,
-    LruCacheOptions, Options, ReadOptions, SliceTransform, WriteOptions,
+    LruCacheOptions, Options, ReadOptions, SliceTransform, UniversalCompactOptions, WriteOptions,
 };
 
 use crate::schema::{Column, Content};
@@ -45,6 +45,13 @@ const BACKGROUND_JOBS: i32 = 2;
 const SCATTERED: [Column; 6] =
     [Column::LogNodes, Column::SlotNodes, Column::Subjects, Column::Records, Column::Chains, Column::Documents];
 const SCATTERED_FILES: i32 = 8;
+
+/// How large the newer files of such a column become, in hundredths of the oldest, before all are merged into one.
+/// RocksDB does so at 200 to free space; here nothing is deleted and little is overwritten, so none would be freed.
+const SCATTERED_NEWER_PERCENT: i32 = 1_000;
+
+/// RocksDB would write each file of the last level once more, only to set the ages of its keys to zero.
+const WRITTEN_ONCE: &str = "bottommost_file_compaction_delay=4294967295";
 
 /// Bits of a filter per key: one lookup in a hundred of a key that is not there reads a file.
 const BLOOM_BITS: f64 = 10.0;
@@ -113,7 +120,8 @@ fn settings(column: Column, cache: &Cache) -> Options {
     // Otherwise indexes and filters grow outside the cache, without a bound.
     table.set_cache_index_and_filter_blocks(true);
     table.set_pin_l0_filter_and_index_blocks_in_cache(true);
-    let mut options = Options::default();
+    // The library has no method for this; a test shows that it is understood.
+    let mut options = Options::default().get_options_from_string(WRITTEN_ONCE).unwrap_or_default();
     // A document is looked for by the beginning of its keys, and most files have nothing of it.
     if column == Column::Documents {
         table.set_whole_key_filtering(false);
@@ -125,6 +133,9 @@ fn settings(column: Column, cache: &Cache) -> Options {
     if SCATTERED.contains(&column) {
         options.set_compaction_style(DBCompactionStyle::Universal);
         options.set_level_zero_file_num_compaction_trigger(SCATTERED_FILES);
+        let mut merging = UniversalCompactOptions::default();
+        merging.set_max_size_amplification_percent(SCATTERED_NEWER_PERCENT);
+        options.set_universal_compaction_options(&merging);
     }
     options
 }
@@ -157,4 +168,44 @@ pub(crate) fn synced() -> WriteOptions {
     let mut options = WriteOptions::default();
     options.set_sync(true);
     options
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use rocksdb::{DB, WaitForCompactOptions};
+
+    use super::*;
+
+    const KEYS: u64 = 500;
+
+    /// Gives a column so many files of new keys; how many files' keys were written in all, and the files that are left.
+    fn fill(column: Column, files: u64, key: fn(u64) -> Vec<u8>) -> (u64, usize) {
+        let (folder, mut options) = (tempfile::tempdir().unwrap(), database());
+        options.create_if_missing(true);
+        options.create_missing_column_families(true);
+        let db = DB::open_cf_descriptors(&options, folder.path(), columns()).unwrap();
+        let (column, mut seen, mut keys) = (db.cf_handle(column.name()).unwrap(), BTreeMap::new(), (0..).map(key));
+        for _ in 0..files {
+            keys.by_ref().zip(0..KEYS).for_each(|(key, _)| db.put_cf(column, key, [0; 8]).unwrap());
+            db.flush_cf(column).unwrap();
+            // The end of a view is when RocksDB looks for files to write anew.
+            drop(db.snapshot());
+            db.wait_for_compact(&WaitForCompactOptions::default()).unwrap();
+            seen.extend(db.live_files().unwrap().into_iter().map(|file| (file.name, file.num_entries)));
+        }
+        (seen.values().sum::<u64>().div_ceil(KEYS), db.live_files().unwrap().len())
+    }
+
+    #[test]
+    fn the_log_is_written_once() {
+        assert_eq!(fill(Column::Entries, 9, |index| index.to_be_bytes().to_vec()), (9, 9));
+    }
+
+    #[test]
+    fn scattered_keys_are_merged_with_their_like_and_not_with_all_older_ones() {
+        let (written, left) = fill(Column::Records, 30, |index| Digest::of(&index.to_be_bytes()).as_bytes().to_vec());
+        assert!(written <= 60 && left < 8, "{written} written, {left} left");
+    }
 }
