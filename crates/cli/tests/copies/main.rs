@@ -35,7 +35,7 @@ use serde_json::{Value, json};
 
 use crate::{
     author::{Author, name},
-    network::{Network, PATIENCE, turn},
+    network::{Network, PATIENCE},
 };
 
 const GROUP: &str = "fg-synthetic";
@@ -156,7 +156,6 @@ async fn what_is_sent_to_one_node_is_read_at_another_by_those_who_may() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_is_killed_while_it_copies_goes_on() {
     let network = Network::start().await;
-    let _turn = turn().await;
     let text = bytes(1, LARGE);
     network.kill(LAST);
     let digest = record(&network, GROUP, &text).await;
@@ -180,7 +179,6 @@ async fn a_node_that_is_killed_while_it_copies_goes_on() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_document_that_the_disk_has_damaged_is_copied_anew() {
     let network = Network::start().await;
-    let _turn = turn().await;
     let digest = record(&network, GROUP, b"synthetic terms").await;
     put(&network, FIRST, b"synthetic terms").await.unwrap();
     until_held(&network, &VALIDATORS, &digest).await;

@@ -2,20 +2,23 @@
 
 use std::{
     fs::{self, File},
-    net::{Ipv4Addr, SocketAddr, TcpListener},
     path::{Path, PathBuf},
     process::{Child, Command, Output, Stdio},
     time::Duration,
 };
 
-use plenary_cli::commands::testnet::network::{Founding, Testnet, VALIDATORS};
+use plenary_cli::commands::testnet::{
+    network::{Founding, Testnet, VALIDATORS},
+    ports::Ports,
+};
 use plenary_core::{
     genesis::{Clock, Genesis},
     hash::Digest,
     policy::Demand,
 };
-use plenary_node::{clock, config};
+use plenary_node::clock;
 use plenary_rpc::client::Client;
+use plenary_tests::ports::free;
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
@@ -26,9 +29,6 @@ use crate::{
 
 /// How long anything may take that has no limit of its own.
 const PATIENCE: Duration = Duration::from_secs(60);
-
-/// Below the ports that the system gives to connections, so that none is taken while a node is down.
-const PORTS: std::ops::Range<u16> = 12_000..30_000;
 
 /// A node that may run or not.
 pub(crate) struct Node {
@@ -82,7 +82,7 @@ impl Network {
             demand: Demand::default(),
         };
         let testnet = Testnet::found(&home, &founding).unwrap();
-        give_ports(&testnet);
+        testnet.set_ports(&VALIDATORS.map(|_| Ports { web: free(), net: free(), ops: free() })).unwrap();
         let ledger = Genesis::ledger(&testnet.genesis().unwrap());
         let logs = folder.path().join("logs");
         fs::create_dir(&logs).unwrap();
@@ -241,24 +241,5 @@ impl Node {
         let log = fs::read_to_string(self.log()).unwrap_or_default();
         let lines: Vec<&str> = log.lines().filter(|line| !line.contains("plenary::heard")).collect();
         format!("{} (run {}):\n{}", self.name, self.runs, lines[lines.len().saturating_sub(8)..].join("\n"))
-    }
-}
-
-/// Gives the nodes free ports that no other test and no network of this machine asks for first.
-fn give_ports(testnet: &Testnet) {
-    let start = u16::try_from(std::process::id() % u32::from(PORTS.end - PORTS.start)).unwrap();
-    let turned = (PORTS.start + start..PORTS.end).chain(PORTS.start..PORTS.start + start);
-    let free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
-    let mut ports = turned.filter(free).map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
-    let net: Vec<(String, SocketAddr)> =
-        testnet.names().iter().map(|name| (name.clone(), ports.next().unwrap())).collect();
-    for (name, listen) in &net {
-        let mut config = testnet.config(name).unwrap();
-        config.net.listen = *listen;
-        config.net.peers = net.iter().filter(|(other, _)| other != name).cloned().collect();
-        config.web.listen = ports.next().unwrap();
-        config.ops.listen = ports.next().unwrap();
-        let node = testnet.node(name);
-        node.write(&node.path().join(config::FILE_NAME), config.to_toml().as_bytes()).unwrap();
     }
 }

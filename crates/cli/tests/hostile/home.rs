@@ -1,7 +1,7 @@
 //! Homes that are damaged or set up wrongly: the node says which file it is and what to do, and leaves all as it was.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs,
     net::TcpListener,
     os::unix::fs::PermissionsExt as _,
@@ -9,13 +9,14 @@ use std::{
     process::{Command, Stdio},
 };
 
+use plenary_cli::commands::testnet::network::VALIDATORS;
 use plenary_node::config::FILE_NAME;
 use plenary_rpc::answer::SubmissionState;
 use tokio::time::{sleep, timeout};
 
 use crate::{
     author::Author,
-    network::{LOOK_EVERY, Network, PATIENCE, turn},
+    network::{LOOK_EVERY, Network, PATIENCE},
 };
 
 /// The node whose home it is.
@@ -83,9 +84,17 @@ fn cut_in_text(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes
 }
 
+/// These tests stop nodes and start them again, while other tests found their networks.
+#[test]
+fn no_network_gets_the_ports_of_a_node_that_does_not_run() {
+    let networks = [Network::found(), Network::found()];
+    let configs = networks.iter().flat_map(|network| VALIDATORS.map(|name| network.testnet().config(name).unwrap()));
+    let ports = Vec::from_iter(configs.flat_map(|config| [config.web.listen, config.net.listen, config.ops.listen]));
+    assert_eq!(BTreeSet::from_iter(&ports).len(), ports.len(), "{ports:?}");
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn what_is_wrong_with_a_home_is_named() {
-    let _turn = turn().await;
     let network = Network::found();
     let home = network.home(NODE);
     let path = home.path();
@@ -144,7 +153,6 @@ async fn what_is_wrong_with_a_home_is_named() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_home_that_was_copied_back_contradicts_nothing() {
     let network = Network::start().await;
-    let _turn = turn().await;
     let author = Author::secretariat(&network);
     let submit = async |node, id: &str| {
         let submitted = network.client(node).submit(&author.registers(id), PATIENCE).await.unwrap();
@@ -202,7 +210,6 @@ fn files(folder: &Path, ending: &str) -> BTreeMap<PathBuf, Vec<u8>> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_damaged_database_is_not_served() {
     let network = Network::start().await;
-    let _turn = turn().await;
     let author = Author::secretariat(&network);
     for number in 0..4 {
         let file = author.registers(&format!("before-{number}"));

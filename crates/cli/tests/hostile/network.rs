@@ -9,7 +9,10 @@ use std::{
     time::Duration,
 };
 
-use plenary_cli::commands::testnet::network::{Founding, Testnet, VALIDATORS};
+use plenary_cli::commands::testnet::{
+    network::{Founding, Testnet, VALIDATORS},
+    ports::Ports,
+};
 use plenary_core::{
     genesis::{Clock, Genesis},
     hash::Digest,
@@ -18,7 +21,10 @@ use plenary_core::{
 };
 use plenary_node::home::Home;
 use plenary_rpc::client::Client;
-use plenary_tests::peer::{Target, peer_id};
+use plenary_tests::{
+    peer::{Target, peer_id},
+    ports::free,
+};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
@@ -27,15 +33,6 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
 
 /// How often something is looked at while it is waited for.
 pub(crate) const LOOK_EVERY: Duration = Duration::from_millis(50);
-
-/// Ports are found free before they are used, so networks start one by one.
-static STARTING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
-
-/// Keeps other networks from starting, and so from taking ports that were found free, or those of a node that was
-/// killed.
-pub(crate) async fn turn() -> tokio::sync::MutexGuard<'static, ()> {
-    STARTING.lock().await
-}
 
 /// A network in a folder of its own, gone when it is dropped.
 pub(crate) struct Network {
@@ -62,6 +59,9 @@ impl Network {
             demand: Demand::default(),
         };
         let testnet = Testnet::found(folder.path(), &founding).unwrap();
+        // Another network would take the usual ports of a node that does not run just then.
+        let ports = Vec::from_iter(names.iter().map(|_| Ports { web: free(), net: free(), ops: free() }));
+        testnet.set_ports(&ports).unwrap();
         Self { folder, testnet, running: Mutex::default() }
     }
 
@@ -81,7 +81,6 @@ impl Network {
     }
 
     pub(crate) async fn start_with(clock: Clock, time: Moment, names: &[&str], prepare: impl FnOnce(&Self)) -> Self {
-        let turn = turn().await;
         let network = Self::found_with(clock, time, names);
         prepare(&network);
         for name in names {
@@ -91,7 +90,6 @@ impl Network {
             network.until_ready(name).await;
             network.until_connected(name).await;
         }
-        drop(turn);
         network
     }
 

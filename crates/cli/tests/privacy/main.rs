@@ -43,7 +43,7 @@ use plenary_vault::{
 
 use crate::{
     list::List,
-    network::{Network, turn},
+    network::Network,
     office::{ASKED, ENTITLED, GROUP, Office, Person},
     search::Canary,
 };
@@ -99,7 +99,6 @@ fn check_memory(office: &Office, canaries: &[Canary]) {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_is_erased_is_nowhere() {
     let office = Office::open().await;
-    let _turn = turn().await;
     let person = office.enrol(&[("name", NAME), ("email", EMAIL)]).await;
     for (node, _) in ENTITLED {
         office.import(node, &person).await;
@@ -179,7 +178,6 @@ async fn what_is_erased_is_nowhere() {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_was_corrected_goes_and_what_was_cut_off_is_said() {
     let office = Office::open().await;
-    let _turn = turn().await;
     let person = office.enrol(&[("name", NAME), ("email", EMAIL)]).await;
     for (node, _) in ENTITLED {
         office.import(node, &person).await;
@@ -253,7 +251,6 @@ async fn nodes_that_are_killed_while_they_erase_come_to_an_end() {
     eprintln!("PLENARY_SEED={seed}");
     let mut random = Random::new(seed);
     let office = Office::open().await;
-    let _turn = turn().await;
     let mut people = Vec::new();
     for number in 0..PEOPLE {
         let (name, email) = (format!("{NAME} {number}"), format!("{number}.{EMAIL}"));

@@ -281,8 +281,13 @@ impl Testnet {
     /// Gives each node ports that are free now; says which ones are not the usual.
     fn assign_ports(&self) -> Result<Vec<String>, Problem> {
         let (found, moved) = ports::find(&self.names)?;
-        let nets = || self.names.iter().cloned().zip(found.iter().map(|ports| ports.net));
-        for (name, ports) in self.names.iter().zip(&found) {
+        self.set_ports(&found).map(|()| moved)
+    }
+
+    /// Gives each node its ports, in the order of their names, and tells the others where it is.
+    pub fn set_ports(&self, all: &[Ports]) -> Result<(), Problem> {
+        let nets = || self.names.iter().cloned().zip(all.iter().map(|ports| ports.net));
+        for (name, ports) in self.names.iter().zip(all) {
             let node = self.node(name);
             let new = || Config::typed(node.path(), &[("name", name.clone())].into());
             let mut config = self.config(name).or_else(|_| new())?;
@@ -294,7 +299,7 @@ impl Testnet {
             config.web.calls_per_second = 1_000_000;
             node.write(&node.path().join(config::FILE_NAME), config.to_toml().as_bytes())?;
         }
-        Ok(moved)
+        Ok(())
     }
 
     /// Deletes the network, which must not run.
