@@ -163,22 +163,36 @@ impl Context {
         spawn_blocking(self.job((&self.reads, 1), read).await?).await.map_err(lost)?
     }
 
+    /// The same for one key or one entry.
+    pub(crate) async fn look_up<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
+    ) -> Result<T, Fault> {
+        match self.checkers.run_here(self.job((&self.reads, 1), read).await?) {
+            Ok(found) => found,
+            Err(job) => spawn_blocking(job).await.map_err(lost)?,
+        }
+    }
+
     /// Checks what costs the processor more than the disk, once there is a permit.
     pub(crate) async fn check<T: Send + 'static>(
         &self,
         check: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
-        self.check_many(1, check).await
+        self.checkers.run(1, self.job((&self.checks, 1), check).await?).await.map_err(lost)?
     }
 
     /// The same for so many `records`, `limits::RECORDS_AT_ONCE` at most, with a permit for each.
-    pub(crate) async fn check_many<T: Send + 'static>(
+    pub(crate) async fn check_records<T: Send + 'static>(
         &self,
         records: usize,
         check: impl FnOnce(&dyn View) -> Result<T, Fault> + Send + 'static,
     ) -> Result<T, Fault> {
         let job = self.job((&self.checks, u32::try_from(records).map_err(lost)?), check).await?;
-        self.checkers.run(records, job).await.map_err(lost)?
+        match if records == 1 { self.checkers.run_here(job) } else { Err(job) } {
+            Ok(checked) => checked,
+            Err(job) => self.checkers.run(records, job).await.map_err(lost)?,
+        }
     }
 
     /// Makes a dossier, once there is a permit.

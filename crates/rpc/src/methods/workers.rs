@@ -7,7 +7,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use tokio::{sync::oneshot, task::spawn_blocking};
+use tokio::{runtime::Handle, sync::oneshot, task::spawn_blocking};
 
 use crate::limits::RECORDS_AT_ONCE;
 
@@ -56,10 +56,33 @@ impl Workers {
         ));
         if let Some(idle) = queue.idle.checked_sub(1) {
             queue.idle = idle;
-            let own = Arc::clone(self);
-            spawn_blocking(move || own.work());
+            self.start_thread();
         }
         receiver
+    }
+
+    /// Does `work` that takes less time than to wake a thread and to be woken by it, or gives it back.
+    ///
+    /// The caller takes the place of an idle thread. These are fewer than the runtime's, so one is left for all else.
+    pub(super) fn run_here<T, F: FnOnce() -> T>(self: &Arc<Self>, work: F) -> Result<T, F> {
+        let mut queue = self.queue();
+        let has_another = 1 < Handle::current().metrics().num_workers();
+        let Some(idle) = queue.idle.checked_sub(1).filter(|_| has_another) else { return Err(work) };
+        queue.idle = idle;
+        drop(queue);
+        let result = work();
+        let mut queue = self.queue();
+        if queue.jobs.is_empty() {
+            queue.idle = queue.idle.saturating_add(1);
+        } else {
+            self.start_thread();
+        }
+        Ok(result)
+    }
+
+    fn start_thread(self: &Arc<Self>) {
+        let own = Arc::clone(self);
+        spawn_blocking(move || own.work());
     }
 
     fn work(&self) {
@@ -78,5 +101,38 @@ impl Workers {
 
     fn queue(&self) -> MutexGuard<'_, Queue> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{thread, time::Duration};
+
+    use tokio::time::timeout;
+
+    use super::*;
+
+    /// Only ends a test that would hang.
+    const PATIENCE: Duration = Duration::from_secs(30);
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
+    async fn a_runtime_s_only_thread_does_no_work() {
+        assert!(Arc::new(Workers::new(1)).run_here(|| ()).is_err());
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn work_that_is_done_here_counts_as_a_thread() {
+        let workers = Arc::new(Workers::new(1));
+        for _ in 0..2 {
+            let is_another_refused = workers.run_here(|| workers.run_here(|| ()).is_err());
+            assert_eq!(is_another_refused.ok(), Some(true));
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_job_that_comes_meanwhile_gets_a_thread() {
+        let workers = Arc::new(Workers::new(1));
+        let job = workers.run_here(|| workers.run(1, || thread::current().id())).ok().unwrap();
+        assert_ne!(timeout(PATIENCE, job).await.unwrap().unwrap(), thread::current().id());
     }
 }

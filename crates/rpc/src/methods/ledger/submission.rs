@@ -129,7 +129,7 @@ async fn send_in(
 ) -> Result<Vec<Result<Sent, Fault>>, Fault> {
     let look = |view: &dyn View, call: &Arguments| look_at(view, call.text("record").unwrap_or_default());
     let looks =
-        context.check_many(calls.len(), move |view| Ok(Vec::from_iter(calls.iter().map(|call| look(view, call)))));
+        context.check_records(calls.len(), move |view| Ok(Vec::from_iter(calls.iter().map(|call| look(view, call)))));
     let looks = within(limit, looks).await?;
     let new: Vec<_> = looks.iter().flatten().filter_map(|(_, _, record)| record.clone()).collect();
     let count = new.len();
@@ -163,7 +163,7 @@ async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>)
         }
         // A block ends the wait of many at once, and a thread for each would cost more than their answers.
         state @ view::Submission::Final { .. } => {
-            context.check(move |view| submission_answer(view, Hash(id), state)).await
+            context.check_records(1, move |view| submission_answer(view, Hash(id), state)).await
         }
     }
 }
@@ -182,14 +182,14 @@ pub(crate) fn submission(context: Context, arguments: Arguments) -> Reply<Submis
     Box::pin(async move {
         let absent = || Fault::new(Reason::MISSING_PARAM, "id is missing");
         let id = arguments.digest("id").ok_or_else(absent)?;
-        let state = match context.read(move |view| Ok(view.record_index(&id)?)).await? {
+        let state = match context.look_up(move |view| Ok(view.record_index(&id)?)).await? {
             Some(index) => view::Submission::Final { index },
             None => match deadline(&arguments) {
                 Some(deadline) => context.view.settled(id, deadline).await?,
                 None => context.view.submission(id).await?,
             },
         };
-        context.read(move |view| submission_answer(view, Hash(id), state)).await
+        context.look_up(move |view| submission_answer(view, Hash(id), state)).await
     })
 }
 
