@@ -160,9 +160,7 @@ impl Node {
         self.checkpoints.cosign_again(&mut self.signer)?;
         loop {
             self.shared.watchdog.beat();
-            let event = self.next(&mut sources).await;
-            let _stage = self.shared.stages.enter(Stage::Agree);
-            match event {
+            match self.next(&mut sources).await {
                 Event::Net(event) => self.on_net(*event)?,
                 Event::Submit(submit) => self.on_submit(*submit, &mut sources.submit)?,
                 Event::Verified => self.take_arrivals(usize::MAX)?,
@@ -309,6 +307,7 @@ impl Node {
     }
 
     fn commit(&mut self, block: &Block, certificate: &CommitCertificate) -> Result<(), NodeError> {
+        self.shared.stages.count_rest(Stage::Agree);
         let _stage = self.shared.stages.enter(Stage::Store);
         let delta = self.executor.finish(block, &mut self.mempool)?;
         let bytes = certificate.encode().map_err(|_| NodeError::Unsound("a certificate cannot be encoded"))?;
@@ -390,6 +389,7 @@ impl Node {
     }
 
     fn keep_house(&mut self) -> Result<(), NodeError> {
+        self.shared.stages.count_rest(Stage::Agree);
         self.note_waiting();
         self.peers.update();
         self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));

@@ -59,6 +59,17 @@ impl Stages {
 
     #[must_use]
     pub(crate) fn enter(&self, stage: Stage) -> Entered {
+        Entered { seconds: self.seconds(stage), begun: uncounted() }
+    }
+
+    /// Gives `stage` all time of this thread that none has got; the thread must be in none.
+    ///
+    /// To read that clock is a call of the system, which is too much for each vote.
+    pub(crate) fn count_rest(&self, stage: Stage) {
+        drop(Entered { seconds: self.seconds(stage), begun: Duration::ZERO });
+    }
+
+    fn seconds(&self, stage: Stage) -> Seconds {
         let word = match stage {
             Stage::Admit => "admit",
             Stage::Receive => "receive",
@@ -68,7 +79,7 @@ impl Stages {
             Stage::Documents => "documents",
             Stage::Agree => "agree",
         };
-        Entered { seconds: self.0.get_or_create_owned(&[("stage", word)]), begun: uncounted() }
+        self.0.get_or_create_owned(&[("stage", word)])
     }
 }
 
@@ -77,5 +88,33 @@ impl Drop for Entered {
         let spent = uncounted().saturating_sub(self.begun);
         COUNTED.set(COUNTED.get().saturating_add(spent));
         self.seconds.inc_by(spent.as_secs_f64());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn worked() -> Duration {
+        Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).unwrap()
+    }
+
+    /// Works until this thread's clock has gone on; it then shows so many seconds.
+    fn work() -> f64 {
+        let until = worked().saturating_add(Duration::from_millis(2));
+        std::iter::repeat_with(worked).find(|now| until <= *now).unwrap().as_secs_f64()
+    }
+
+    #[test]
+    fn the_rest_is_what_no_stage_has_got_and_counts_once() {
+        let stages = Stages::default();
+        let before = work();
+        let entered = stages.enter(Stage::Store);
+        work();
+        drop(entered);
+        stages.count_rest(Stage::Agree);
+        stages.count_rest(Stage::Agree);
+        let [store, rest] = [Stage::Store, Stage::Agree].map(|stage| stages.seconds(stage).get());
+        assert!(0.0 < store && before <= rest && store + rest <= worked().as_secs_f64(), "{store} {rest}");
     }
 }
