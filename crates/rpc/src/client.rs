@@ -512,6 +512,10 @@ impl Client {
         ClientError::Protocol { url: self.url(), problem }
     }
 
+    fn broken(&self) -> ClientError {
+        self.protocol(ProtocolProblem::Broken)
+    }
+
     fn answer<'a>(&self, body: &'a [u8]) -> Result<&'a RawValue, ClientError> {
         self.result(serde_json::from_slice(body).map_err(|_| self.protocol(ProtocolProblem::NotJsonRpc))?)
     }
@@ -539,20 +543,26 @@ impl Client {
     }
 
     /// Sends a request and reads the answer, over the idle connection if it still lives.
+    ///
+    /// A node may close an idle connection while a request is on its way, which is then sent over a new one. None does
+    /// harm if it arrives twice: a record is known by its id.
     async fn exchange(&self, Sent { method, path, body }: Sent) -> Result<(StatusCode, Bytes), ClientError> {
-        let mut sender = match self.idle.lock().await.take() {
-            Some(sender) if !sender.is_closed() => sender,
-            Some(_) | None => self.connect().await?,
+        let (mut sender, was_idle) = match self.idle.lock().await.take() {
+            Some(sender) if !sender.is_closed() => (sender, true),
+            Some(_) | None => (self.connect().await?, false),
         };
         let request = self.request(method, &path).header(header::CONTENT_TYPE, "application/json");
         let request = request.body(Full::new(Bytes::from(body))).map_err(|_| ClientError::Address(self.url()))?;
-        let response = match sender.try_send_request(request).await {
+        let response = match sender.try_send_request(request.clone()).await {
             Ok(response) => response,
-            Err(mut error) => {
-                // The node closed the idle connection before it saw the call.
-                let unsent = error.take_message().ok_or_else(|| self.protocol(ProtocolProblem::Broken))?;
-                sender = self.connect().await?;
-                sender.send_request(unsent).await.map_err(|_| self.protocol(ProtocolProblem::Broken))?
+            Err(error) => {
+                let has_left = error.message().is_none();
+                if has_left && !was_idle {
+                    return Err(self.broken());
+                }
+                // "Unreachable" would tell the caller that nothing has arrived.
+                sender = self.connect().await.map_err(|silent| if has_left { self.broken() } else { silent })?;
+                sender.send_request(request).await.map_err(|_| self.broken())?
             }
         };
         let answer = match response.status() {
@@ -570,7 +580,7 @@ impl Client {
             Err(error) if error.is::<http_body_util::LengthLimitError>() => {
                 Err(self.protocol(ProtocolProblem::TooLong))
             }
-            Err(_) => Err(self.protocol(ProtocolProblem::Broken)),
+            Err(_) => Err(self.broken()),
         }
     }
 

@@ -270,10 +270,6 @@ impl Client {
         }
     }
 
-    fn broken(&self) -> ClientError {
-        self.protocol(ProtocolProblem::Broken)
-    }
-
     fn stalled(&self) -> ClientError {
         ClientError::TimedOut { url: self.url(), seconds: PATIENCE.as_secs() }
     }

@@ -11,7 +11,7 @@ use hyper::{
 };
 
 use crate::{
-    client::{Client, ClientError, ProtocolProblem},
+    client::{Client, ClientError},
     fault, limits,
     session::SIGN_IN,
 };
@@ -73,7 +73,7 @@ impl Client {
         let (head, body) = response.into_parts();
         let limit = usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX);
         let body = Limited::new(body, limit).collect().await;
-        Ok((head, body.map_err(|_| self.protocol(ProtocolProblem::Broken))?.to_bytes()))
+        Ok((head, body.map_err(|_| self.broken())?.to_bytes()))
     }
 }
 

@@ -6,7 +6,7 @@ use axum::{Router, body::Body, http::Request};
 use futures_util::future::join_all;
 use plenary_rpc::{
     answer::{Contribution, Deliverable, Liaison, Meeting, MeetingReport, Participant},
-    client::{Client, ClientError, Part},
+    client::{Client, ClientError, Part, ProtocolProblem},
     limits::{CONNECTIONS_PER_CLIENT_MAX, STREAMS_MAX},
     server::{self, Limit, Rate, host::Hosts},
 };
@@ -244,6 +244,55 @@ async fn the_client_says_why_there_is_no_answer() {
     for url in ["localhost:8645", "http://", "http://u@localhost", "http://a/b"] {
         assert!(matches!(Client::new(url), Err(ClientError::Address(_))), "{url}");
     }
+}
+
+/// Reads a call, whose body ends with a brace.
+async fn read_call(stream: &mut TcpStream) -> String {
+    let mut call = Vec::new();
+    while !call.ends_with(b"}}") {
+        call.push(stream.read_u8().await.unwrap());
+    }
+    String::from_utf8(call).unwrap()
+}
+
+async fn answer_call(stream: &mut TcpStream) -> String {
+    let (call, body) = (read_call(stream).await, r#"{"jsonrpc":"2.0","id":1,"result":7}"#);
+    let answer = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+    stream.write_all(answer.as_bytes()).await.unwrap();
+    call
+}
+
+#[tokio::test]
+async fn a_call_that_meets_the_end_of_a_kept_connection_is_sent_once_more() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let client = Client::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+    let server = tokio::spawn(async move {
+        let accept = async || listener.accept().await.unwrap().0;
+        let mut kept = accept().await;
+        answer_call(&mut kept).await;
+        let lost = read_call(&mut kept).await;
+        drop(kept);
+        let mut kept = accept().await;
+        assert_eq!(answer_call(&mut kept).await, lost);
+        // The third call is cut off twice, and the fourth, on a new connection, once.
+        read_call(&mut kept).await;
+        drop(kept);
+        for _ in 0..2 {
+            read_call(&mut accept().await).await;
+        }
+        // The node ends during the sixth.
+        let mut kept = accept().await;
+        answer_call(&mut kept).await;
+        drop(listener);
+        read_call(&mut kept).await;
+    });
+    let broken = Err(ClientError::Protocol { url: client.url(), problem: ProtocolProblem::Broken });
+    let answered = Ok(json!(7));
+    for (place, expected) in [&answered, &answered, &broken, &broken, &answered, &broken].into_iter().enumerate() {
+        client.credentials().sign(&format!("signature {place}"));
+        assert_eq!(&client.call("ledger_getHead", json!({}), Duration::ZERO).await, expected, "{place}");
+    }
+    server.await.unwrap();
 }
 
 #[tokio::test]

@@ -123,18 +123,11 @@ impl Pool {
     ) -> Result<Option<Duration>, Problem> {
         let place = self.room.acquire().await.map_err(|_| Problem::Defect("a sender was closed"))?;
         let idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        let mut client = match idle {
+        let client = match idle {
             Some(client) => client,
             None => Client::new(&self.url)?,
         };
-        let is_final = match follow(&client, &records, followed).await {
-            // Nodes close connections that were idle for long. To send a record again does no harm, and counts as its time.
-            Err(ClientError::Protocol { .. }) => {
-                client = Client::new(&self.url)?;
-                follow(&client, &records, followed).await
-            }
-            answered => answered,
-        }?;
+        let is_final = follow(&client, &records, followed).await?;
         let taken = due.elapsed();
         self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(client);
         drop(place);

@@ -42,7 +42,7 @@ pub struct Mark {
 }
 
 impl Nodes {
-    /// These nodes of `network`, which run. They close a connection that is idle, so each measurement has its own.
+    /// These nodes of `network`, which run.
     pub fn of(network: &Testnet, names: &[String]) -> Result<Self, Problem> {
         let (mut urls, mut pids, mut watched) = (Vec::new(), Vec::new(), Vec::new());
         for name in names {
