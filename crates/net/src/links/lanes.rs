@@ -6,7 +6,7 @@ use std::{io, sync::Arc};
 
 use libp2p::{
     Stream,
-    futures::{AsyncWriteExt as _, io::BufWriter},
+    futures::{AsyncWrite, AsyncWriteExt as _, io::BufWriter},
 };
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore, mpsc},
@@ -31,7 +31,7 @@ pub(super) struct Outgoing {
 
 impl Outgoing {
     /// A queue, and the work of writing it to `stream`.
-    pub(super) fn to(stream: Stream, budget: Budget) -> (Self, impl Future<Output = io::Result<()>>) {
+    pub(super) fn to(stream: impl AsyncWrite + Unpin, budget: Budget) -> (Self, impl Future<Output = io::Result<()>>) {
         let (frames, mut waiting) = mpsc::channel::<(Arc<Vec<u8>>, _)>(budget.peer_queue);
         let writing = async move {
             // Frames that wait, such as a proposal and its vote, then cross the network together.
@@ -111,4 +111,38 @@ pub(super) async fn read_neighbours(stream: Stream, peer: PeerName, lists: mpsc:
     let mut incoming = Incoming::new(stream, limits::NEIGHBOURS);
     while lists.send((peer, incoming.next().await?)).await.is_ok() {}
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use libp2p::futures::{FutureExt as _, io::AllowStdIo};
+
+    use super::*;
+
+    /// A stream that keeps each write apart.
+    struct Writes<'a>(&'a mut Vec<Vec<u8>>);
+
+    impl io::Write for Writes<'_> {
+        fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+            self.0.push(bytes.to_vec());
+            Ok(bytes.len())
+        }
+
+        fn flush(&mut self) -> io::Result<()> {
+            Ok(())
+        }
+    }
+
+    #[test]
+    fn frames_that_wait_leave_together_and_wait_for_no_further_one() {
+        let mut writes = Vec::new();
+        let (lane, writing) = Outgoing::to(AllowStdIo::new(Writes(&mut writes)), Budget::of(Topic::Agreement));
+        let mut writing = Box::pin(writing);
+        for frames in [["proposal", "vote"].as_slice(), &["later"]] {
+            assert!(frames.iter().all(|frame| lane.push(&Arc::new(frame.as_bytes().to_vec()))));
+            assert!(writing.as_mut().now_or_never().is_none());
+        }
+        drop(writing);
+        assert_eq!(writes, [b"\0\0\0\x08proposal\0\0\0\x04vote".as_slice(), b"\0\0\0\x05later"]);
+    }
 }
