@@ -92,7 +92,7 @@ pub struct Overload {
     pub before: Saturation,
     /// The records that were due in a second.
     pub due_per_second: u64,
-    /// Those that the nodes let be sent in one.
+    /// Those that were sent in one, whether they were taken or turned away.
     pub sent_per_second: u64,
     /// What was committed meanwhile.
     pub taken: Saturation,
@@ -184,7 +184,7 @@ pub struct Saturation {
     pub cpu_us_per_record: f64,
     /// Processor time of the senders for one record, in microseconds.
     pub sender_cpu_us_per_record: f64,
-    /// How often a node had no room for a record, which then was sent again.
+    /// How often a node had no room for a record; but for an overload, it was then sent again.
     pub turned_away: u64,
     /// The part of a record's processor time that the nodes count for each stage.
     pub stage_us_per_record: BTreeMap<String, f64>,
@@ -422,7 +422,7 @@ impl Overload {
         [
             format!("overload    {rate} records/s, {} of the {usual} of saturation just before\n", ratio(rate, usual)),
             format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
-            format!("            with {due} due and {sent} sent in a second\n"),
+            format!("            with {due} due and {sent} sent in a second; {} turned away\n", taken.turned_away),
             format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
             format!("            nothing waits after {drained_ms} ms\n"),
             format!("            p50 {p50_ms} ms and p99 {p99_ms} ms in the second that ends after {after_ms} ms\n"),

@@ -32,6 +32,9 @@ pub const WARM_UP: Duration = Duration::from_secs(3);
 /// Connections to each node.
 const CONNECTIONS: usize = 16;
 
+/// The same where records are offered at a rate: so many that a call need not wait for one.
+const OFFERING_CONNECTIONS: usize = 128;
+
 /// How often the committed records are counted.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
@@ -68,10 +71,11 @@ type Pumps = JoinSet<Result<(), ClientError>>;
 impl SaturationRun {
     /// Opens the connections; they send as many records as they are told may have been sent.
     fn begin(self, nodes: &Nodes) -> Result<(Arc<Flow>, watch::Sender<u64>, Pumps), Problem> {
+        let connections = if self.offered.is_some() { OFFERING_CONNECTIONS } else { CONNECTIONS };
         let flow = Arc::new(Flow { saturation: self, next: AtomicUsize::new(0), turned_away: AtomicU64::new(0) });
         let (told, room) = watch::channel(0_u64);
         let mut pumps = JoinSet::new();
-        for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(CONNECTIONS)) {
+        for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(connections)) {
             pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow), room.clone()));
         }
         Ok((flow, told, pumps))
