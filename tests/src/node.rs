@@ -4,6 +4,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     future::pending,
     sync::{Arc, Mutex},
+    thread::{self, ThreadId},
 };
 
 use ed25519_dalek::SigningKey;
@@ -59,6 +60,8 @@ pub enum Mood {
     Ahead,
     /// A block comes whenever a slot or a dossier is asked for, and the last two are never cosigned.
     Busy,
+    /// More records come than it can take.
+    Overloaded,
     /// Two validators are missing.
     Short,
     /// What it gives out as the record at index 2 is another.
@@ -110,6 +113,8 @@ struct Inner {
     planted: BTreeSet<Subject>,
     /// How many records it was handed at a time.
     handed: Vec<usize>,
+    /// The thread that has last looked for a record.
+    seeker: Option<ThreadId>,
 }
 
 /// A node.
@@ -162,6 +167,7 @@ impl Node {
             in_force: validators.names.to_vec(),
             planted: BTreeSet::new(),
             handed: Vec::new(),
+            seeker: None,
         };
         let node =
             Self { ledger: founded, validators, profile, inner: Mutex::new(inner), growth: watch::Sender::new(0) };
@@ -182,6 +188,11 @@ impl Node {
     /// How many records it was handed at a time so far.
     pub fn handed(&self) -> Vec<usize> {
         self.inner.lock().unwrap().handed.clone()
+    }
+
+    /// The thread that has last looked for a record.
+    pub fn seeker(&self) -> Option<ThreadId> {
+        self.inner.lock().unwrap().seeker
     }
 
     fn mood(&self) -> Mood {
@@ -496,6 +507,7 @@ impl View for Node {
     }
 
     fn record_index(&self, id: &Digest) -> Result<Option<u64>, ViewError> {
+        self.inner.lock().unwrap().seeker = Some(thread::current().id());
         self.read(|inner| inner.ledger.memory.records.get(id).copied())
     }
 
@@ -626,6 +638,10 @@ impl View for Node {
         self.read(|inner| Some(DocumentCounts { held, missing, erased: inner.erased.len().try_into().unwrap() }))
     }
 
+    fn is_overloaded(&self) -> bool {
+        self.mood() == Mood::Overloaded
+    }
+
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
         self.inner.lock().unwrap().handed.push(records.len());
         Box::pin(async move {
@@ -649,9 +665,13 @@ impl View for Node {
                 Mood::Strict => Ok(Submission::Refused(refusal())),
                 Mood::Silent(error) | Mood::Broken(error) => Err(error),
                 Mood::Hanging => pending().await,
-                Mood::Well | Mood::Unwitnessed | Mood::Ahead | Mood::Busy | Mood::Short | Mood::Lying => {
-                    Ok(Submission::Unknown)
-                }
+                Mood::Well
+                | Mood::Unwitnessed
+                | Mood::Ahead
+                | Mood::Busy
+                | Mood::Overloaded
+                | Mood::Short
+                | Mood::Lying => Ok(Submission::Unknown),
             }
         })
     }

@@ -63,7 +63,14 @@ use crate::{
     error::NodeError,
     home::journal::Loss,
     peers::Peers,
-    shared::{Admissions, Shared, Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
+    shared::{
+        Shared,
+        intake::{Admissions, Submit},
+        stages::Stage,
+        statement::Statement,
+        status::Trouble,
+        submissions::Settled,
+    },
     signer::Signer,
     validators::Schedule,
 };
@@ -448,7 +455,7 @@ impl Node {
     fn note_waiting(&self) {
         let waiting = self.mempool.len();
         self.shared.status.update(|status| status.waiting = waiting);
-        self.shared.note_waiting(waiting);
+        self.shared.intake.note_waiting(waiting);
     }
 
     /// Answers who has sent `first`, and some who wait behind.

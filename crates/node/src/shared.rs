@@ -4,6 +4,7 @@ mod cosigned;
 pub(crate) mod counters;
 pub(crate) mod evidence;
 pub(crate) mod health;
+pub(crate) mod intake;
 mod office_keys;
 pub(crate) mod programs;
 pub(crate) mod stages;
@@ -17,48 +18,27 @@ use std::{
     collections::BTreeMap,
     net::SocketAddr,
     sync::{Arc, OnceLock, PoisonError, RwLock},
-    time::Duration,
 };
 
-use plenary_core::{Height, Moment, Name, ValidatorKey, VerifiedRecord};
+use plenary_core::{Height, Moment, Name, ValidatorKey};
 use plenary_net::{PEERS, Peer, PeerName};
-use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::Store;
-use tokio::{
-    sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch},
-    time::timeout,
-};
+use tokio::sync::{mpsc, watch};
 
 use crate::{
     clock,
     config::Config,
     shared::{
-        cosigned::LastCosigned, counters::Counters, stages::Stages, status::StatusCell, submissions::Submissions,
+        cosigned::LastCosigned,
+        counters::Counters,
+        intake::{Intake, Submit},
+        stages::Stages,
+        status::StatusCell,
+        submissions::Submissions,
         watchdog::Watchdog,
     },
     validators::{Schedule, ValidatorSeat, changes::ValidatorChanges},
 };
-
-/// Records that members have sent and the loop has not looked at yet.
-const SUBMIT_QUEUE: usize = 4_096;
-
-/// While so many records wait, a member's is held up for a moment. To slow senders down costs nothing; to turn their
-/// records away costs as much as to verify them. It is enough for the next two blocks, and less than other nodes keep,
-/// who thus have what a block names.
-const CROWDED: usize = 3_072;
-const HELD_UP_MAX: Duration = Duration::from_millis(500);
-
-/// What became of each of some records that were sent in.
-pub(crate) type Admissions = Vec<Result<Submission, ViewError>>;
-
-/// Records that were sent in together, and where to say what became of them.
-pub(crate) struct Submit {
-    /// The records; their signatures have been verified.
-    pub(crate) records: Vec<VerifiedRecord>,
-    /// Where the answer goes.
-    pub(crate) answer: oneshot::Sender<Admissions>,
-    _room: OwnedSemaphorePermit,
-}
 
 /// What many threads use.
 pub(crate) struct Shared {
@@ -88,7 +68,8 @@ pub(crate) struct Shared {
     pub(crate) determined: watch::Sender<Height>,
     /// The ledger at its last checkpoint.
     pub(crate) cosigned: LastCosigned,
-    is_crowded: watch::Sender<bool>,
+    /// The way of members' records into the loop.
+    pub(crate) intake: Intake,
     /// The key that this node signs blocks with when it has a seat, unless it only follows.
     signs: OnceLock<ValidatorKey>,
     schedule: RwLock<Arc<Schedule>>,
@@ -96,10 +77,6 @@ pub(crate) struct Shared {
     addresses: BTreeMap<String, SocketAddr>,
     /// Nodes that the ledger as it is here may not know yet, and where they are.
     entries: BTreeMap<PeerName, SocketAddr>,
-    /// The way into the loop.
-    queue: mpsc::Sender<Submit>,
-    /// How many more records fit into that queue.
-    room: Arc<Semaphore>,
 }
 
 impl Shared {
@@ -110,7 +87,7 @@ impl Shared {
         (schedule, entries): (Schedule, BTreeMap<PeerName, SocketAddr>),
         signs: Option<ValidatorKey>,
     ) -> (Arc<Self>, mpsc::Receiver<Submit>) {
-        let (queue, submitted) = mpsc::channel(SUBMIT_QUEUE);
+        let (intake, submitted) = Intake::new();
         let validators = schedule.current.seats.iter().map(|seat| seat.validator.name.as_str());
         let shared = Self {
             name: config.name.clone(),
@@ -125,14 +102,12 @@ impl Shared {
             determined: watch::Sender::new(store.head().height),
             submissions: Submissions::default(),
             cosigned: LastCosigned::default(),
-            is_crowded: watch::Sender::new(false),
+            intake,
             store,
             signs: signs.map_or_else(OnceLock::new, OnceLock::from),
             schedule: RwLock::new(Arc::new(schedule)),
             addresses: config.net.peers.clone(),
             entries,
-            queue,
-            room: Arc::new(Semaphore::new(SUBMIT_QUEUE)),
         };
         (Arc::new(shared), submitted)
     }
@@ -174,25 +149,6 @@ impl Shared {
         let schedule = self.schedule();
         let seat = schedule.known.iter().find(|seat| seat.validator.key == *key);
         seat.map_or_else(|| key.to_hex(), |seat| seat.validator.name.to_string())
-    }
-
-    /// Takes note of how many records wait.
-    pub(crate) fn note_waiting(&self, waiting: usize) {
-        let is_crowded = CROWDED <= waiting;
-        self.is_crowded.send_if_modified(|was| std::mem::replace(was, is_crowded) != is_crowded);
-    }
-
-    /// Gives records to the loop, and waits until it has looked at them.
-    pub(crate) async fn submit(&self, records: &[VerifiedRecord]) -> Result<Admissions, ViewError> {
-        if *self.is_crowded.borrow() {
-            drop(timeout(HELD_UP_MAX, self.is_crowded.subscribe().wait_for(|is_crowded| !is_crowded)).await);
-        }
-        let (answer, answered) = oneshot::channel();
-        // A full queue is answered at once, so that nobody waits behind a flood.
-        let count = u32::try_from(records.len()).map_err(|_| ViewError::Full)?;
-        let room = Arc::clone(&self.room).try_acquire_many_owned(count).map_err(|_| ViewError::Full)?;
-        self.queue.try_send(Submit { records: records.to_vec(), answer, _room: room }).map_err(|_| ViewError::Full)?;
-        answered.await.map_err(|_| ViewError::Stopped)
     }
 
     /// Where a node is, if this one was told.

@@ -42,7 +42,7 @@ use crate::{
     office::{self, OtherOffices},
     opening::{Mode, OpenedHome, OpenedJournal},
     operations::{admin, backup, monitoring, publication::KeyPublication, supervisor::Supervisor},
-    shared::{Shared, Submit, statement::Statement, status::Trouble},
+    shared::{Shared, intake::Submit, statement::Statement, status::Trouble},
     signer::{Signer, SigningKeys},
     validators::Schedule,
     vault::{EntrustedVault, VaultMaintenance},

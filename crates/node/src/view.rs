@@ -341,6 +341,10 @@ impl View for NodeView {
         Ok(self.documents.counts())
     }
 
+    fn is_overloaded(&self) -> bool {
+        self.shared.intake.is_overloaded()
+    }
+
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
         Box::pin(async move {
             let at = self.shared.store.head().height;
@@ -352,7 +356,7 @@ impl View for NodeView {
             if reachable.len() < needed {
                 return Err(ViewError::NoQuorum { reachable, missing, needed });
             }
-            let answers = self.shared.submit(&records).await?;
+            let answers = self.shared.intake.submit(&records).await?;
             let pending = records.iter().zip(&answers).filter(|(_, answer)| matches!(answer, Ok(Submission::Pending)));
             self.documents.expect(pending.map(|(record, _)| record.raw())).map_err(unreadable)?;
             Ok(answers)

@@ -486,6 +486,11 @@ pub trait View: Send + Sync + 'static {
     /// Sends records in, in their order; what became of each, unless none can be taken now.
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>>;
 
+    /// Whether more records come than the node can take.
+    fn is_overloaded(&self) -> bool {
+        false
+    }
+
     /// What became of a record.
     fn submission(&self, id: Digest) -> Answer<'_, Submission>;
 

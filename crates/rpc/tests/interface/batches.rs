@@ -1,5 +1,7 @@
 //! Batches of nothing but records, which are carried out together and answered as each would be alone.
 
+use std::thread;
+
 use plenary_rpc::{limits, view::ViewError};
 use plenary_tests::{
     node::{Mood, Node},
@@ -60,6 +62,36 @@ async fn the_node_is_handed_records_together() {
     post(&open(&view), json!(calls).to_string()).await;
     // Of each 32, those that are new and rightly signed.
     assert_eq!(view.handed(), [22, 23, 2]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_batch_goes_to_another_thread_and_a_lone_record_does_not() {
+    let (view, here) = (Node::with(1), Some(thread::current().id()));
+    view.feel(Mood::Slow);
+    let (router, calls) = (open(&view), submissions(&view));
+    let id = post(&router, calls[1].to_string()).await.body["result"]["id"].take();
+    assert_eq!(view.seeker(), here);
+    post(&router, json!([calls[1], calls[4]]).to_string()).await;
+    assert_ne!(view.seeker(), here);
+    let question = json!({ "jsonrpc": "2.0", "id": 1, "method": "ledger_getSubmission", "params": [id] });
+    assert_eq!(post(&open(&view), question.to_string()).await.body["result"]["state"], "pending");
+    assert_eq!(view.seeker(), here);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_overloaded_node_turns_a_batch_away_unverified_and_takes_a_lone_record() {
+    let view = Node::with(1);
+    view.feel(Mood::Overloaded);
+    let (router, calls) = (open(&view), submissions(&view));
+    let answers = post(&router, json!(calls).to_string()).await.body;
+    // The wrongly signed ones too: nobody has looked at them.
+    for (number, call) in calls.iter().enumerate() {
+        let (answer, error) = (&answers[number], &answers[number]["error"]["data"]);
+        assert_eq!(answer["id"], call["id"]);
+        assert_eq!((&error["reason"], &error["retry_after_ms"]), (&json!("queue_full"), &json!(1_000)), "{number}");
+    }
+    post(&router, calls[1].to_string()).await;
+    assert_eq!(view.handed(), [1]);
 }
 
 #[tokio::test(start_paused = true)]

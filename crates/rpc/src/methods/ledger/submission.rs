@@ -18,7 +18,7 @@ use crate::{
         methods, optional, required,
     },
     reason::Reason,
-    view::{self, View},
+    view::{self, View, ViewError},
 };
 
 /// How far a record has come.
@@ -101,6 +101,10 @@ pub(crate) async fn submit_all(
     calls: Vec<Arguments>,
     limit: Option<Instant>,
 ) -> Vec<Result<Submission, Fault>> {
+    // Before anything is verified. A lone record is somebody's own act, and goes before the many of a program.
+    if 1 < calls.len() && context.view.is_overloaded() {
+        return vec![Err(ViewError::Full.into()); calls.len()];
+    }
     let deadlines: Vec<_> = calls.iter().map(deadline).collect();
     let (mut sent, mut calls) = (Vec::with_capacity(calls.len()), calls.into_iter());
     while 0 < calls.len() {
