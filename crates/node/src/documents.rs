@@ -1,6 +1,7 @@
 //! The documents of a node: what the ledger says of them, which are here, and which other nodes have them.
 
 pub(crate) mod attestations;
+mod awaited;
 pub(crate) mod download;
 pub(crate) mod erasure;
 pub(crate) mod exchange;
@@ -34,14 +35,17 @@ use plenary_rpc::{
 use plenary_shelf::Shelf;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
-use self::{erasure::Erasure, fresh::Fresh, mentions::Reading, quota::QuotaUsage};
+use self::{
+    awaited::{Awaited, AwaitedDocuments},
+    erasure::Erasure,
+    fresh::Fresh,
+    mentions::Reading,
+    quota::QuotaUsage,
+};
 use crate::{clock, config::DocumentsConfig, shared::Shared};
 
 /// The most records that are looked at for one document.
 pub(crate) const MENTIONS_MAX: usize = 64;
-
-/// Documents of waiting records that are remembered.
-const AWAITED_MAX: usize = 20_000;
 
 /// Documents whose holders are asked for at a time.
 pub(crate) const WATCHED_MAX: usize = 100;
@@ -52,8 +56,7 @@ const WATCHED_MS: u64 = 10 * 60 * 1_000;
 /// What is known of documents beside the store and the disk.
 #[derive(Default)]
 struct Memory {
-    /// Documents that only waiting records name.
-    awaited: BTreeMap<Digest, Awaited>,
+    awaited: AwaitedDocuments,
     fresh: Fresh,
     /// Documents whose holders somebody wants to know: when that was asked last, and which nodes they are.
     watched: BTreeMap<Digest, (Moment, BTreeSet<PeerName>)>,
@@ -70,15 +73,6 @@ impl Memory {
         }
         self.watched.entry(*digest).or_default().0 = now;
     }
-}
-
-/// A document that a waiting record names.
-struct Awaited {
-    bytes: u64,
-    /// When the record lapses.
-    lapses: Moment,
-    /// The owner whose quota it counts for.
-    owner: Option<Name>,
 }
 
 /// The documents of a node.
@@ -134,7 +128,7 @@ impl Documents {
         let named = mentions.iter().filter(|mention| mention.fate != Fate::Erased).map(|mention| mention.index);
         let now = clock::now();
         let mut memory = self.memory();
-        let awaited = memory.awaited.get(digest).filter(|awaited| now < awaited.lapses);
+        let awaited = memory.awaited.get(digest, now);
         let waits_for = awaited.and_then(|awaited| Some((awaited.owner.clone()?, awaited.bytes)));
         let awaited = awaited.map(|awaited| awaited.bytes);
         let is_beyond = |(owner, bytes): (Name, u64)| !memory.usage.has_room(&owner, bytes, self.quota_per_owner);
@@ -190,12 +184,7 @@ impl Documents {
             let (owner, lapses) = (quota::owner(&view, record.heading())?, record.heading().expires);
             let mut memory = self.memory();
             for (digest, bytes) in named {
-                if AWAITED_MAX <= memory.awaited.len() {
-                    memory.awaited.retain(|_, awaited| now < awaited.lapses);
-                }
-                if memory.awaited.len() < AWAITED_MAX {
-                    memory.awaited.insert(digest, Awaited { bytes, lapses, owner: owner.clone() });
-                }
+                memory.awaited.add(digest, Awaited { bytes, lapses, owner: owner.clone() }, now);
             }
         }
         Ok(())
@@ -203,7 +192,7 @@ impl Documents {
 
     /// Whether a record that names the document waits for its block: then it must not be forgotten.
     pub(crate) fn is_awaited(&self, digest: &Digest) -> bool {
-        self.memory().awaited.get(digest).is_some_and(|awaited| clock::now() < awaited.lapses)
+        self.memory().awaited.get(digest, clock::now()).is_some()
     }
 
     /// Whether an owner's quota has room for so many more bytes.
