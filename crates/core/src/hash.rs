@@ -52,7 +52,12 @@ impl Digest {
 
     /// The 64 lower-case hexadecimal digits without the prefix.
     pub fn to_hex(&self) -> String {
-        self.spelled(|text| text.get(PREFIX.len()..).unwrap_or_default().to_owned())
+        self.with_hex(str::to_owned)
+    }
+
+    /// What `take` makes of them.
+    pub(crate) fn with_hex<T>(&self, take: impl FnOnce(&str) -> T) -> T {
+        self.spelled(|text| take(text.get(PREFIX.len()..).unwrap_or_default()))
     }
 
     /// What `take` makes of the prefix and the digits.

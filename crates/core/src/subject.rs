@@ -1,6 +1,9 @@
 //! Subjects: what records are about, and the chain and slot that each one has.
 
-use std::{fmt, sync::Arc};
+use std::{
+    fmt::{self, Write as _},
+    sync::Arc,
+};
 
 use arrayvec::ArrayString;
 
@@ -87,6 +90,9 @@ pub struct Chain {
 impl Chain {
     const DOMAIN: &'static [u8] = b"plenary/head/v1\n";
 
+    /// A name, a count and a head, each with its line feed.
+    const LEAF_BYTES_MAX: usize = Subject::BYTES_MAX + 20 + 64 + 3;
+
     /// The chain with one more entry, or `None` at the end of the number range.
     pub fn with(self, leaf_hash: &Digest) -> Option<Self> {
         let count = self.count.checked_add(1).filter(|count| *count < INTEGER_END)?;
@@ -97,7 +103,10 @@ impl Chain {
     /// The bytes of the subject's leaf in the tree of slots: name, count and
     /// head in hexadecimal digits, a line each.
     pub fn slot_leaf(&self, subject: &Subject) -> Vec<u8> {
-        [subject.as_str(), "\n", &self.count.to_string(), "\n", &self.head.to_hex(), "\n"].concat().into_bytes()
+        let mut leaf = String::with_capacity(Self::LEAF_BYTES_MAX);
+        // A string takes whatever is written to it.
+        self.head.with_hex(|head| writeln!(leaf, "{subject}\n{}\n{head}", self.count)).ok();
+        leaf.into_bytes()
     }
 
     /// Reads the one spelling of a slot's leaf.

@@ -249,8 +249,8 @@ impl<'a> Act<'a> {
         self.group()?.zone.date(moment).ok_or_else(|| GroupRefusal::Zone.into())
     }
 
-    pub(crate) fn parameters(&mut self) -> Result<Parameters, Stop> {
-        Ok(self.insist::<Ruleset>(&self.subject("ruleset")?)?.parameters.clone())
+    pub(crate) fn parameters(&mut self) -> Result<&Parameters, Stop> {
+        Ok(&self.insist::<Ruleset>(&self.subject("ruleset")?)?.parameters)
     }
 
     /// The annex of the group's rule set; an empty one where there is none.

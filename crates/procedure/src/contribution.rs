@@ -249,7 +249,7 @@ fn find_form(act: &mut Act<'_>, body: &ContributionSubmit) -> Result<(), Stop> {
 
 /// Rule R52.
 pub(crate) fn find_language(act: &mut Act<'_>, language: &Text<Title>) -> Result<(), Stop> {
-    let working_language = act.parameters()?.language;
+    let working_language = act.parameters()?.language.clone();
     // `en-GB` is English too.
     fn primary(tag: &Text<Title>) -> &str {
         tag.0.as_str().split(['-', '_']).next().unwrap_or_default()
@@ -281,7 +281,7 @@ pub(crate) fn next_number(act: &mut Act<'_>) -> Result<Number, Stop> {
 /// Rule R54.
 fn give_number(act: &mut Act<'_>, register: &mut ContributionRegister) -> Result<Number, Stop> {
     let (given, prefix) = (register.given.checked_add(1), &act.group()?.prefix);
-    let number = given.and_then(|given| Number::parse(&format!("{prefix}-I-{given:03}")));
+    let number = given.and_then(|given| Number::spell(format_args!("{prefix}-I-{given:03}")));
     let Some((given, number)) = given.zip(number) else {
         return Err(RecordRefusal::Full(act.subject(REGISTER)?).into());
     };

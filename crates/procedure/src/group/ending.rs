@@ -177,6 +177,6 @@ pub(crate) fn check(act: &mut Act<'_>) -> Result<(), Stop> {
 
 /// Texts are still redacted and people still ask, so somebody answers for their data, also somebody new.
 fn is_for_privacy(act: &Act<'_>) -> bool {
-    let names_officer = act.field("role") == Some(Capacity::PrivacyOfficer.as_str());
-    names_officer && [RecordType::ROLE_APPOINT, RecordType::ROLE_END].contains(&act.record_type())
+    [RecordType::ROLE_APPOINT, RecordType::ROLE_END].contains(&act.record_type())
+        && act.field("role") == Some(Capacity::PrivacyOfficer.as_str())
 }

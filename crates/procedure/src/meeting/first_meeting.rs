@@ -61,7 +61,7 @@ fn settle(act: &mut Act<'_>, group: &mut Group) -> Result<(), Stop> {
     if group.lifetime.as_ref().is_some_and(|lifetime| lifetime.begins == begins) {
         return Ok(());
     }
-    let parameters = act.parameters()?;
+    let parameters = act.parameters()?.clone();
     let ends = begins.0.plus_months(parameters.lifetime_months).map(Text).ok_or(GroupRefusal::Zone)?;
     for by in parameters.first_meeting_by {
         let result = if begins <= by { Finding::Met } else { Finding::Broken };

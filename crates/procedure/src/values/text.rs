@@ -334,6 +334,11 @@ impl Number {
         is_number.then(|| Self(text.into()))
     }
 
+    /// Reads the number that these parts make.
+    pub(crate) fn spell(parts: fmt::Arguments<'_>) -> Option<Self> {
+        Self::parse(&ArrayString::<{ Self::BYTES_MAX }>::try_from(parts).ok()?)
+    }
+
     /// The number.
     pub fn as_str(&self) -> &str {
         &self.0
