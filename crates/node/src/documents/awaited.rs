@@ -77,5 +77,8 @@ mod tests {
         assert!(takes(&mut documents, new, (10, 50)));
         assert!(!takes(&mut documents, new + 1, (49, 99)));
         assert!(takes(&mut documents, new + 1, (50, 99)), "the one that came last has lapsed first");
+        // Only going through the table would find this one.
+        documents.all.get_mut(&digest(0)).unwrap().lapses = at(0);
+        assert!(!takes(&mut documents, new + 2, (51, 99)));
     }
 }
