@@ -79,8 +79,10 @@ shared_rocksdb() { # prints the folder of the library that demonstration and tes
 }
 
 build() { # profile, and flags for the compiler
+  # These take the place of those in .cargo/config.toml, which says why the first is wanted.
+  local flags=(-Cforce-frame-pointers=yes "${@:2}")
   # With a target the flags reach no build script, so that a machine without their instructions can build it too.
-  CARGO_ENCODED_RUSTFLAGS=$(IFS=$'\x1f' && echo "${*:2}") \
+  CARGO_ENCODED_RUSTFLAGS=$(IFS=$'\x1f' && echo "${flags[*]}") \
     cargo build --profile "$1" --locked --target "$(rustc --print host-tuple)"
 }
 

@@ -21,8 +21,8 @@ const MESSAGE_BYTES: usize = 300;
 /// How many keys sign.
 const KEYS: u16 = 256;
 
-/// Where in a page of memory the stack stands changes the time by up to a fifth, and is chance. So the page is tried
-/// in as many places, and the fastest counts.
+/// In a build without frame pointers, where in a page of memory the stack stands changes the time by up to a fifth,
+/// and is chance. So the page is tried in as many places, and the fastest counts.
 const PLACES: usize = 4;
 const PAGE_BYTES: usize = 4_096;
 
