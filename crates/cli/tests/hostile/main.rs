@@ -22,6 +22,8 @@ mod home;
 #[cfg(test)]
 mod network;
 #[cfg(test)]
+mod overload;
+#[cfg(test)]
 mod records;
 #[cfg(test)]
 mod stranger;
