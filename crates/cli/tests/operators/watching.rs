@@ -113,6 +113,8 @@ fn every_figure_that_is_named_exists_and_names_nobody() {
     ] {
         assert!(samples.contains(&wanted), "{wanted}\n{figures}");
     }
+    let syncs = samples.iter().find_map(|line| line.strip_prefix("plenary_journal_sync_duration_seconds_count "));
+    assert!(2 <= syncs.unwrap().parse::<u32>().unwrap(), "a block takes two votes:\n{figures}");
     for line in &samples {
         let labels = line.split_once('{').and_then(|(_, rest)| rest.rsplit_once('}')).map_or("", |(labels, _)| labels);
         for label in labels.split(',').filter(|label| !label.is_empty()) {

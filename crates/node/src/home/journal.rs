@@ -18,8 +18,10 @@ use std::{
 use plenary_consensus::journal::{self, Entry, JournalError, Owner, Write, Writer};
 use plenary_core::{Digest, Height, TreeHead, ValidatorKey};
 use plenary_procedure::execute::Head;
+use prometheus_client::metrics::histogram::Histogram;
 use rustix::fs::{Advice, fadvise};
 use thiserror::Error;
+use tokio::time::Instant;
 
 use crate::home::{hand_over, sync_parent};
 
@@ -108,6 +110,8 @@ pub struct JournalFile {
     unsynced_guard: bool,
     /// The head that the guard holds.
     noted: Option<TreeHead>,
+    /// How long its syncs took, where somebody wants to know.
+    syncs: Option<Histogram>,
 }
 
 /// A journal as it was found.
@@ -181,8 +185,14 @@ impl JournalFile {
             unsynced: true,
             unsynced_guard: true,
             noted: recovered.cosigned,
+            syncs: None,
         };
         Ok(Opened { file, entries: recovered.entries, cosigned: recovered.cosigned })
+    }
+
+    /// The same journal, which counts in `syncs` the seconds that each sync takes.
+    pub(crate) fn timed_by(self, syncs: Histogram) -> Self {
+        Self { syncs: Some(syncs), ..self }
     }
 
     /// Appends an entry; it counts once `sync` has returned.
@@ -213,7 +223,7 @@ impl JournalFile {
         if !self.unsynced {
             return Ok(());
         }
-        self.file.sync_data().map_err(|error| self.io(error))?;
+        self.sync_data()?;
         (self.unsynced, self.unsynced_guard) = (false, false);
         let note = match self.writer.synced() {
             Err(JournalError::Full) => {
@@ -248,8 +258,17 @@ impl JournalFile {
     /// Waits until the guard is on the disk.
     pub(crate) fn sync_guard(&mut self) -> Result<(), JournalFileError> {
         if self.unsynced_guard {
-            self.file.sync_data().map_err(|error| self.io(error))?;
+            self.sync_data()?;
             self.unsynced_guard = false;
+        }
+        Ok(())
+    }
+
+    fn sync_data(&self) -> Result<(), JournalFileError> {
+        let begun = Instant::now();
+        self.file.sync_data().map_err(|error| self.io(error))?;
+        if let Some(syncs) = &self.syncs {
+            syncs.observe(begun.elapsed().as_secs_f64());
         }
         Ok(())
     }
@@ -395,8 +414,15 @@ mod tests {
         let entry = Entry::Timeout { round: Default::default(), kind: journal::TimeoutKind::Propose };
         let writer = journal::recover(&bytes, owner(1), one).unwrap().writer;
         let file = OpenOptions::new().read(true).write(true).open(&path).unwrap();
-        let mut journal =
-            JournalFile { path: path.clone(), file, writer, unsynced: false, unsynced_guard: false, noted: None };
+        let mut journal = JournalFile {
+            path: path.clone(),
+            file,
+            writer,
+            unsynced: false,
+            unsynced_guard: false,
+            noted: None,
+            syncs: None,
+        };
         for _ in 0..5 {
             journal.append(one, &entry).unwrap();
         }

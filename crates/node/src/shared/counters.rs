@@ -17,8 +17,8 @@ use prometheus_client::{
 
 use crate::shared::Shared;
 
-/// Upper bounds of the times that a block takes to be on the disk, in seconds.
-const COMMIT_SECONDS: [f64; 10] = [0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.5, 2.0, 10.0];
+/// Upper bounds of the times that a block or a vote takes to be on the disk, in seconds.
+const WRITE_SECONDS: [f64; 11] = [0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 2.0, 10.0];
 
 /// Upper bounds of the times that a call takes, in seconds; some wait until a record is final.
 const CALL_SECONDS: [f64; 10] = [0.000_1, 0.000_5, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 2.0, 10.0];
@@ -60,6 +60,7 @@ pub(crate) struct Counters {
     missed_rounds: Family<Seat, Counter>,
     contradictions: Family<Seat, Counter>,
     commits: Histogram,
+    journal_syncs: Histogram,
     records: Family<Kind, Counter>,
     refused: Family<Why, Counter>,
     calls: Family<Call, Counter>,
@@ -74,7 +75,8 @@ impl Counters {
             rounds: Family::default(),
             missed_rounds: Family::default(),
             contradictions: Family::default(),
-            commits: Histogram::new(COMMIT_SECONDS),
+            commits: Histogram::new(WRITE_SECONDS),
+            journal_syncs: Histogram::new(WRITE_SECONDS),
             records: Family::default(),
             refused: Family::default(),
             calls: Family::default(),
@@ -101,8 +103,18 @@ impl Counters {
 
     /// Registers the numbers under their names.
     pub(crate) fn register(&self, registry: &mut Registry) {
-        let Self { round, rounds, missed_rounds, contradictions, commits, records, refused, calls, call_seconds } =
-            self.clone();
+        let Self {
+            round,
+            rounds,
+            missed_rounds,
+            contradictions,
+            commits,
+            journal_syncs,
+            records,
+            refused,
+            calls,
+            call_seconds,
+        } = self.clone();
         registry.register("consensus_round", "The round that the validators are in, from 0 on", round);
         registry.register("consensus_rounds", "Rounds that ended with a block, and those that passed without", rounds);
         registry.register(
@@ -113,6 +125,8 @@ impl Counters {
         registry.register("validator_contradictions", "Proofs that a validator contradicted itself", contradictions);
         let help = "How long the store took to have a block on the disk";
         registry.register_with_unit("block_commit_duration", help, Unit::Seconds, commits);
+        let help = "How long the journal took to have on the disk what is about to be signed or sent";
+        registry.register_with_unit("journal_sync_duration", help, Unit::Seconds, journal_syncs);
         registry.register("records", "Records that became final, by type", records);
         registry.register("records_refused", "Records that were sent to this node and refused, by reason", refused);
         registry.register("rpc_requests", "Calls that were answered, by method and JSON-RPC code, 0 if done", calls);
@@ -133,6 +147,11 @@ impl Counters {
             let count = u64::try_from(alike.len()).unwrap_or(u64::MAX);
             self.records.get_or_create(&Kind { r#type: record_type.as_str() }).inc_by(count);
         }
+    }
+
+    /// Where the journal counts how long its syncs take.
+    pub(crate) fn journal_syncs(&self) -> Histogram {
+        self.journal_syncs.clone()
     }
 
     /// A record that was sent to this node is refused.
