@@ -56,6 +56,7 @@ fn the_benchmark_measures_and_cleans_up() {
         let [ms, pace, verifications] =
             ["p50_ms", "verified_per_core_second", "p50_verifications"].map(|it| number(&format!("{row}/{it}")));
         assert!((verifications - ms * pace / 1_000.0).abs() <= 0.51, "{row} has its own pace: {figures}");
+        assert!(figures.pointer(&format!("{row}/slowest_write_ms/from")).is_some(), "{row} has written: {figures}");
     }
     assert_eq!(number("/setting/validators").to_bits(), 4.0_f64.to_bits());
     assert_eq!(number("/latency/0/rate").to_bits(), 20.0_f64.to_bits());

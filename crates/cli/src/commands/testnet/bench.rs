@@ -18,6 +18,7 @@ pub mod host;
 pub mod latency;
 pub mod load;
 pub mod log;
+pub mod metrics;
 pub mod nodes;
 pub mod pages;
 pub mod proofs;

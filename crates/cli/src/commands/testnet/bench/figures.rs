@@ -1,6 +1,6 @@
 //! What was measured, and how it is told.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, fmt, time::Duration};
 
 use plenary_core::RecordFile;
 use serde::Serialize;
@@ -225,6 +225,24 @@ pub struct Latency {
     pub unfinished: u64,
     /// Processor time of all validators together for one record, in microseconds.
     pub cpu_us_per_record: f64,
+    /// The longest that a node waited until a vote or a block was on the disk, in milliseconds.
+    pub slowest_write_ms: Option<Between>,
+}
+
+/// A figure of which only bounds are known.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Between {
+    /// It is more than this.
+    pub from: u64,
+    /// It is this at most.
+    pub to: Option<u64>,
+}
+
+impl fmt::Display for Between {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-", self.from)?;
+        self.to.map_or(Ok(()), |to| write!(f, "{to}"))
+    }
 }
 
 impl Program {
@@ -332,6 +350,7 @@ impl Figures {
             "p99 VERIFIED",
             "IN A CALL",
             "LOAD",
+            "DISK ms",
         ];
         text.push_str(&text::table(&heading, rows));
         text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
@@ -501,6 +520,7 @@ impl Latency {
             self.p99_verifications.to_string(),
             self.batch.to_string(),
             load.to_string(),
+            self.slowest_write_ms.map_or_else(|| "-".to_owned(), |it| it.to_string()),
         ]
     }
 }

@@ -93,7 +93,8 @@ impl LatencyRun {
             taken.push(ended.map_err(|_| Problem::Defect("a sender was lost"))??);
         }
         let verified = gauge.read()?;
-        let done = before.until(&nodes.mark().await?, 0);
+        let after = nodes.mark().await?;
+        let done = before.until(&after, 0);
         let mut known: Vec<Duration> = taken.iter().copied().flatten().collect();
         known.sort_unstable();
         let verifications = |percent| (at(&known, percent) * real(verified) / 1_000.0).round();
@@ -109,6 +110,7 @@ impl LatencyRun {
             max_ms: at(&known, 100),
             unfinished: u64::try_from(taken.len().saturating_sub(known.len())).unwrap_or(u64::MAX),
             cpu_us_per_record: done.cpu_us_per_record,
+            slowest_write_ms: before.slowest_write_ms(&after),
         })
     }
 }

@@ -1,13 +1,14 @@
 //! The validators' processes: where they answer, and what they have done and used so far.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use plenary_rpc::client::Client;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::{
-    figures::{Saturation, Settled, ms, real},
+    figures::{Between, Saturation, Settled, ms, real},
     host,
+    metrics::Counted,
 };
 use crate::{
     commands::testnet::network::{Process, Testnet},
@@ -37,7 +38,7 @@ pub struct Mark {
     blocks: u64,
     nodes_us: u64,
     own_us: u64,
-    stages: BTreeMap<String, f64>,
+    counted: Counted,
     memory_mib: u64,
 }
 
@@ -77,14 +78,14 @@ impl Nodes {
 
     /// What has been done and used until now.
     pub async fn mark(&self) -> Result<Mark, Problem> {
-        let stages = self.stages().await?;
+        let counted = self.counted().await?;
         let (records, blocks) = self.committed().await?;
         let mut nodes_us = 0_u64;
         for pid in &self.pids {
             nodes_us = nodes_us.saturating_add(host::process_us(*pid)?);
         }
         let own_us = host::process_us(std::process::id())?;
-        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, own_us, stages, memory_mib: self.memory_mib()? })
+        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, own_us, counted, memory_mib: self.memory_mib()? })
     }
 
     /// The memory of the node that has the most.
@@ -97,20 +98,13 @@ impl Nodes {
         self.pids.iter().try_fold(0, |most, pid| Ok(host::process_peak_mib(*pid)?.max(most)))
     }
 
-    /// The seconds of processor time that all nodes together have counted for each stage.
-    async fn stages(&self) -> Result<BTreeMap<String, f64>, Problem> {
-        let mut stages = BTreeMap::new();
+    /// What all nodes together have counted.
+    async fn counted(&self) -> Result<Counted, Problem> {
+        let mut counted = Counted::default();
         for url in &self.watched {
-            for line in String::from_utf8_lossy(&Client::new(url)?.get("/metrics").await?.bytes).lines() {
-                let found = line
-                    .strip_prefix("plenary_stage_cpu_seconds_total{stage=\"")
-                    .and_then(|rest| rest.split_once("\"} "));
-                if let Some((stage, seconds)) = found {
-                    *stages.entry(stage.to_owned()).or_insert(0.0) += seconds.parse().unwrap_or(0.0);
-                }
-            }
+            counted.add(&String::from_utf8_lossy(&Client::new(url)?.get("/metrics").await?.bytes));
         }
-        Ok(stages)
+        Ok(counted)
     }
 
     /// Waits until no record waits any more.
@@ -185,6 +179,11 @@ pub fn late(what: &str) -> Problem {
 }
 
 impl Mark {
+    /// How long the slowest write of any node took from this mark to a later one.
+    pub fn slowest_write_ms(&self, later: &Self) -> Option<Between> {
+        self.counted.slowest_write_ms(&later.counted)
+    }
+
     /// What was done from this mark to a later one.
     pub fn until(&self, later: &Self, turned_away: u64) -> Saturation {
         let passed = later.at.duration_since(self.at);
@@ -195,11 +194,12 @@ impl Mark {
         let stage = |(name, seconds): (&String, &f64)| {
             (
                 name.clone(),
-                ((seconds - self.stages.get(name).copied().unwrap_or(0.0)) * 1e6 / real(records.max(1))).round(),
+                ((seconds - self.counted.stages.get(name).copied().unwrap_or(0.0)) * 1e6 / real(records.max(1)))
+                    .round(),
             )
         };
         Saturation {
-            stage_us_per_record: later.stages.iter().map(stage).collect(),
+            stage_us_per_record: later.counted.stages.iter().map(stage).collect(),
             ledger_records: later.records,
             memory_mib: later.memory_mib,
             gap_ms: 0,
