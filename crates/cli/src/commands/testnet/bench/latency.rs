@@ -3,28 +3,31 @@
 //! Each record has a moment at which it is due, however long the earlier ones take,
 //! and its latency counts from then. So a network that stalls for a while cannot
 //! hide the delay by holding up the senders. A call of several leaves when its last
-//! record is due, so the time that the others wait for it counts too.
+//! record is due, so the time that the others wait for it counts too. What a node has
+//! no room for is sent again, and that time counts as well.
 
 use std::{
+    mem,
     sync::{Arc, Mutex, PoisonError},
     thread,
     time::Duration,
 };
 
 use plenary_rpc::{
-    answer::SubmissionState,
+    answer::{Submission, SubmissionState},
     client::{Client, ClientError},
 };
 use tokio::{
     sync::Semaphore,
     task::{JoinSet, spawn_blocking},
-    time::{Instant, sleep_until},
+    time::{Instant, sleep, sleep_until},
 };
 
 use super::{
     figures::{Latency, real},
     gauge::Gauge,
-    nodes::Nodes,
+    nodes::{Nodes, REST_WITHIN},
+    saturation::{PAUSE, is_passing},
 };
 use crate::problem::Problem;
 
@@ -129,7 +132,7 @@ impl Pool {
             Some(client) => client,
             None => Client::new(&self.url)?,
         };
-        let is_final = follow(&client, &records, followed).await?;
+        let is_final = follow(&client, hand_in(&client, &records, followed, due).await?).await?;
         let taken = due.elapsed();
         self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(client);
         drop(place);
@@ -147,15 +150,37 @@ async fn punctually(due: Instant) -> Result<(), Problem> {
     spawn_blocking(wait).await.map_err(|_| Problem::Defect("a sender was lost"))
 }
 
-/// Whether the `followed` record became final while it was waited for.
-async fn follow(client: &Client, records: &[String], followed: usize) -> Result<bool, ClientError> {
-    let submission = match records {
-        [record] => Some(client.submit(record, ASK).await?),
-        _ => {
-            let answers = client.submit_all(&Vec::from_iter(records.iter().map(String::as_str))).await?;
-            answers.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().nth(followed)
+/// Sends records until the node has taken each, or for too long after `due`; its answer about the `followed` one.
+async fn hand_in(
+    client: &Client,
+    records: &[String],
+    followed: usize,
+    due: Instant,
+) -> Result<Option<Submission>, ClientError> {
+    let (mut rest, mut submission) = (Vec::from_iter(records.iter().map(String::as_str).enumerate()), None);
+    loop {
+        let answers = match records {
+            [record] => Ok(vec![client.submit(record, ASK).await]),
+            _ => client.submit_all(&Vec::from_iter(rest.iter().map(|(_, record)| *record))).await,
+        };
+        let answers = answers.unwrap_or_else(|error| vec![Err(error); rest.len()]);
+        for ((place, record), answer) in mem::take(&mut rest).into_iter().zip(answers) {
+            match answer {
+                Ok(answer) if place == followed => submission = Some(answer),
+                Ok(_) => {}
+                Err(error) if is_passing(&error) && due.elapsed() < REST_WITHIN => rest.push((place, record)),
+                Err(error) => return Err(error),
+            }
         }
-    };
+        if rest.is_empty() {
+            return Ok(submission);
+        }
+        sleep(PAUSE).await;
+    }
+}
+
+/// Whether a record that was taken became final while it was waited for.
+async fn follow(client: &Client, submission: Option<Submission>) -> Result<bool, ClientError> {
     let Some(mut submission) = submission else { return Ok(false) };
     for _ in 1..ASKED_MAX {
         if submission.state == SubmissionState::Final {
@@ -175,6 +200,16 @@ fn at(sorted: &[Duration], percent: usize) -> f64 {
 
 #[cfg(test)]
 mod tests {
+    use std::slice;
+
+    use plenary_core::Digest;
+    use serde_json::{Value, json};
+    use tokio::{
+        io::{AsyncReadExt as _, AsyncWriteExt as _},
+        net::TcpListener,
+        task::JoinHandle,
+    };
+
     use super::*;
 
     #[test]
@@ -190,5 +225,68 @@ mod tests {
         }
         assert_eq!(at(&sorted[..1], 99).to_bits(), 1.0_f64.to_bits());
         assert_eq!(at(&[], 99).to_bits(), 0.0_f64.to_bits());
+    }
+
+    /// A node that gives these answers, one to each call; it tells the records of each call in the end.
+    async fn node(answers: Vec<Value>) -> (Client, JoinHandle<Vec<String>>) {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let client = Client::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+        let serve = async move {
+            let (mut stream, mut calls) = (listener.accept().await.unwrap().0, Vec::new());
+            for answer in answers {
+                let mut request = String::new();
+                let body = loop {
+                    request.push(stream.read_u8().await.unwrap().into());
+                    if let Some(Ok(body)) = request.split_once("\r\n\r\n").map(|(_, it)| it.parse::<Value>()) {
+                        break body;
+                    }
+                };
+                let all = body.as_array().map_or_else(|| slice::from_ref(&body), Vec::as_slice);
+                calls.push(all.iter().map(|call| call["params"]["record"].as_str().unwrap()).collect());
+                let answer = answer.to_string();
+                let response = format!("HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n{answer}", answer.len());
+                stream.write_all(response.as_bytes()).await.unwrap();
+            }
+            calls
+        };
+        (client, tokio::spawn(serve))
+    }
+
+    fn taken(record: &str) -> Value {
+        json!({"result": {"id": Digest::of(record.as_bytes()).to_string(), "state": "pending"}})
+    }
+
+    fn refused(reason: &str) -> Value {
+        let data = json!({"reason": reason, "message": reason, "remedy": "", "rule": "", "docs": ""});
+        json!({"error": {"code": -1, "message": reason, "data": data}})
+    }
+
+    #[tokio::test]
+    async fn what_a_node_has_no_room_for_is_sent_again() {
+        let full = || refused("queue_full");
+        //    the records, the answers, the calls
+        for (records, answers, calls) in [
+            ("b", vec![full(), taken("b")], vec!["b", "b"]),
+            (
+                "abc",
+                vec![full(), json!([taken("a"), full(), full()]), json!([taken("b"), taken("c")])],
+                vec!["abc", "abc", "bc"],
+            ),
+        ] {
+            let ((client, node), followed) = (node(answers).await, records.find('b').unwrap());
+            let records = Vec::from_iter(records.chars().map(String::from));
+            let submission = hand_in(&client, &records, followed, Instant::now()).await.unwrap();
+            assert_eq!(submission.unwrap().id.0, Digest::of(b"b"));
+            assert_eq!(node.await.unwrap(), calls);
+        }
+    }
+
+    #[tokio::test]
+    async fn nothing_is_sent_again_that_a_rule_refuses_or_that_was_due_long_ago() {
+        for (reason, since) in [("expired", Duration::ZERO), ("queue_full", REST_WITHIN)] {
+            let (client, _node) = node(vec![refused(reason), taken("a")]).await;
+            let error = hand_in(&client, &["a".to_owned()], 0, Instant::now() - since).await.unwrap_err();
+            assert_eq!(error.to_string(), reason);
+        }
     }
 }

@@ -39,7 +39,7 @@ const OFFERING_CONNECTIONS: usize = 128;
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
 /// The pause before a record is sent again that a node had no room for.
-const PAUSE: Duration = Duration::from_millis(20);
+pub const PAUSE: Duration = Duration::from_millis(20);
 
 /// The reasons of refusals after which a record is sent again.
 const PASSING: [&str; 5] = ["queue_full", "node_syncing", "no_quorum", "rate_limited", "timed_out"];
@@ -206,7 +206,8 @@ async fn send<'a>(client: &Client, records: &[&'a str]) -> Result<Vec<&'a str>, 
     Ok(rest)
 }
 
-fn is_passing(error: &ClientError) -> bool {
+/// Whether a record that met with this error is sent again.
+pub fn is_passing(error: &ClientError) -> bool {
     match error {
         ClientError::Refused { data, .. } => PASSING.contains(&data.reason.as_str()),
         ClientError::TimedOut { .. } => true,
