@@ -3,13 +3,14 @@
 pub mod journal;
 pub mod keyfile;
 pub mod openssh;
+mod ownership;
 
 use std::{
     collections::BTreeMap,
     env,
     fs::{self, File, OpenOptions, TryLockError},
     io,
-    os::unix::fs::{FileExt as _, MetadataExt as _, chown},
+    os::unix::fs::FileExt as _,
     path::{Path, PathBuf},
 };
 
@@ -17,6 +18,7 @@ use ed25519_dalek::SigningKey;
 use thiserror::Error;
 
 use self::keyfile::KeyFileError;
+pub(crate) use self::ownership::{hand_over, hand_over_all};
 
 /// Why a home cannot be used.
 #[derive(Debug, Error)]
@@ -229,13 +231,6 @@ impl Home {
         renamed.map_err(|error| HomeError::Io { path: to.to_path_buf(), error })
     }
 
-    /// Gives new files of the store to the node's owner, also if an administrator has opened it; it must be closed.
-    pub(crate) fn take_over_data(&self) -> Result<(), HomeError> {
-        let path = self.data();
-        let taken = if path.exists() { hand_over_all(&path) } else { Ok(()) };
-        taken.map_err(|error| HomeError::Io { path, error })
-    }
-
     /// Puts the ledger of a stopped node aside, so that the node gets it from the others again; where it is then.
     pub fn set_ledger_aside(&self) -> Result<PathBuf, HomeError> {
         let _alone = self.lock()?;
@@ -275,27 +270,6 @@ pub fn make_folder(path: &Path) -> io::Result<()> {
     sync_parent(path)
 }
 
-/// Gives a new file or folder to the owner of the folder that it is in: what an
-/// administrator makes for a node must be the node's.
-pub(crate) fn hand_over(path: &Path) -> io::Result<()> {
-    let owner = |path: &Path| fs::metadata(path).map(|found| (found.uid(), found.gid()));
-    let ((user, group), found) = (owner(parent(path))?, owner(path)?);
-    if found == (user, group) {
-        return Ok(());
-    }
-    match chown(path, Some(user), Some(group)) {
-        // A user who is no administrator keeps what they make.
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(()),
-        done => done,
-    }
-}
-
-/// Gives a folder and the files in it to the owner of the folder that it is in.
-pub(crate) fn hand_over_all(folder: &Path) -> io::Result<()> {
-    hand_over(folder)?;
-    fs::read_dir(folder)?.try_for_each(|entry| hand_over(&entry?.path()))
-}
-
 fn parent(path: &Path) -> &Path {
     path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or_else(|| Path::new("."))
 }
@@ -312,22 +286,6 @@ mod tests {
         assert!(matches!(home.lock(), Err(HomeError::Locked { .. })));
         drop(held);
         assert!(home.lock().is_ok());
-    }
-
-    /// Only root can give a file away; for other users there is nothing to see here.
-    #[test]
-    fn what_root_makes_is_the_nodes() {
-        let folder = tempfile::tempdir().unwrap();
-        let home = Home::new(folder.path());
-        home.take_over_data().unwrap();
-        fs::create_dir(home.data()).unwrap();
-        fs::write(home.data().join("CURRENT"), "").unwrap();
-        if chown(home.path(), Some(65_534), Some(65_534)).is_ok() {
-            home.take_over_data().unwrap();
-            for path in [home.data(), home.data().join("CURRENT")] {
-                assert_eq!(fs::metadata(path).unwrap().uid(), 65_534);
-            }
-        }
     }
 
     #[test]

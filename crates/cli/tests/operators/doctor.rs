@@ -3,7 +3,7 @@
 use std::{
     fs::{self, Permissions},
     net::TcpListener,
-    os::unix::fs::PermissionsExt as _,
+    os::unix::fs::{MetadataExt as _, PermissionsExt as _, chown},
     path::Path,
     process::{Command, Stdio},
 };
@@ -14,6 +14,8 @@ use plenary_node::{
     config::Config,
     home::{Home, journal::JournalFile},
 };
+
+use plenary_tests::skip::skip;
 
 use crate::machine::Machine;
 
@@ -79,6 +81,27 @@ fn each_failure_is_named_with_its_remedy() {
     check_journal(&machine);
     check_disk(&machine);
     check_clock_ahead(&machine);
+}
+
+#[test]
+fn a_node_that_root_has_run_leaves_its_home_to_the_owner() {
+    const NOBODY: u32 = 65_534;
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 2");
+    machine.must(&format!("testnet stop {PATIENT}"));
+    let home = Home::new(machine.node(PATIENT));
+    if chown(home.path(), Some(NOBODY), Some(NOBODY)).is_err() {
+        return skip("only root gives files away");
+    }
+    let (_, said) = machine.doctor("");
+    assert!(said.contains("warn  owner") && said.contains("do: sudo chown --recursive --reference="), "{said}");
+    machine.must(&format!("testnet start {PATIENT}"));
+    machine.register("one", "");
+    machine.must(&format!("node stop --home {}", home.path().display()));
+    for path in [home.journal(), home.data().join("CURRENT"), home.documents()] {
+        assert_eq!(fs::metadata(&path).unwrap().uid(), NOBODY, "{}", path.display());
+    }
+    assert!(!machine.doctor("").1.contains("warn  owner"));
 }
 
 /// Validators that are away, and a port where nobody is.

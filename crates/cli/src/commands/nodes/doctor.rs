@@ -222,10 +222,18 @@ fn at_home(
             return None;
         }
     }
+    findings.extend(owner(home));
     findings.extend(ports(&settings));
     let remedy = format!("plenary start --home {}, or systemctl start plenary", quoted(home.path()));
     findings.push(Finding::ill("node", Exit::Unreachable, "it does not run", remedy));
     None
+}
+
+/// Root can read whatever there is, so nothing else tells it what the service cannot.
+fn owner(home: &Home) -> Option<Finding> {
+    let path = quoted(home.made_by_root().first()?);
+    let words = format!("{path} belongs to root, so that the node's own user may be unable to use it");
+    Some(Finding::odd("owner", words, format!("sudo chown --recursive --reference={0} {0}", quoted(home.path()))))
 }
 
 /// Tries to listen on all addresses of the node at the same time, as the node does.

@@ -34,7 +34,7 @@ pub fn run(args: &StartArgs, options: &Options, machine: &Machine, screen: &mut 
     let runtime = runtime::Builder::new_multi_thread().enable_all().build();
     let runtime = runtime.map_err(|_| Problem::Defect("no runtime could be started"))?;
     let mode = if args.observer { Mode::Observer } else { Mode::Validator };
-    runtime.block_on(async {
+    let ended = runtime.block_on(async {
         let asked = stop_signal()?;
         let (stop, stopped) = watch::channel(false);
         tokio::spawn(async move {
@@ -52,7 +52,11 @@ pub fn run(args: &StartArgs, options: &Options, machine: &Machine, screen: &mut 
         let ended = plenary_node::run(&home, settings, mode, stopped, Box::new(tell)).await;
         ended.map_err(Problem::from)?;
         told.map(|()| Exit::Done)
-    })
+    });
+    // Its threads write until here.
+    drop(runtime);
+    let taken = home.take_over();
+    ended.and_then(|exit| Ok(taken.map(|()| exit)?))
 }
 
 /// Resolves when the process is asked to stop, or its terminal is closed.
