@@ -42,6 +42,9 @@ pub enum HomeError {
     Key(#[from] KeyFileError),
 }
 
+/// The home that the Debian package makes.
+pub const PACKAGED: &str = "/var/lib/plenary";
+
 /// What the files of cosigning keys begin with, before their number.
 const COSIGNER: &str = "cosigner-";
 
@@ -70,6 +73,11 @@ impl Home {
     /// The folder.
     pub fn path(&self) -> &Path {
         &self.0
+    }
+
+    /// Whether this is the home that the package's service runs in.
+    pub fn is_packaged(&self) -> bool {
+        fs::canonicalize(PACKAGED).is_ok_and(|packaged| fs::canonicalize(&self.0).is_ok_and(|own| own == packaged))
     }
 
     /// The genesis line.

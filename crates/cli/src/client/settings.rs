@@ -11,7 +11,10 @@ use std::{
 };
 
 use plenary_core::Name;
-use plenary_node::config::{self, Outside};
+use plenary_node::{
+    config::{self, Outside},
+    home::PACKAGED,
+};
 use plenary_procedure::record::Capacity;
 use serde::Deserialize;
 
@@ -26,9 +29,6 @@ use crate::{
 
 /// The default node.
 pub const NODE: &str = "http://localhost:8645";
-
-/// The default home of a node, which the Debian package makes.
-const HOME: &str = "/var/lib/plenary";
 
 /// What a command works with.
 #[derive(Clone, Debug)]
@@ -107,7 +107,7 @@ impl Settings {
 
 /// The home of the node of this machine: the one that was typed or set, or the package's.
 pub fn home(typed: Option<&str>, machine: &Machine) -> Result<PathBuf, Problem> {
-    let home = machine.path(typed.or_else(|| machine.variable("PLENARY_HOME")).unwrap_or(HOME))?;
+    let home = machine.path(typed.or_else(|| machine.variable("PLENARY_HOME")).unwrap_or(PACKAGED))?;
     Ok(started::node_of(&home).unwrap_or(home))
 }
 

@@ -76,7 +76,7 @@ fn a_purged_package_leaves_nothing_but_what_a_node_has_made() {
 
     let mut steps: BTreeMap<&str, BTreeMap<&str, &str>> = BTreeMap::new();
     let (text, mut step) = (str::from_utf8(&output.stdout).unwrap(), "");
-    for line in text.lines() {
+    for line in text.lines().filter(|line| !line.starts_with('>')) {
         match line.split_once(' ').filter(|(_, path)| path.starts_with('/')) {
             Some((owner, path)) => drop(steps.entry(step).or_default().insert(path, owner)),
             None => step = line.trim_end_matches(':'),
@@ -103,6 +103,9 @@ fn a_purged_package_leaves_nothing_but_what_a_node_has_made() {
     let home = "/var/lib/plenary";
     let key = steps["in use"][format!("{home}/keys/validator").as_str()];
     assert!(key != "0" && key == steps["in use"][home], "the home is the node's: {text}");
+    for said in ["> refetch: next: sudo systemctl start plenary"] {
+        assert!(text.contains(said), "{said}\n{text}");
+    }
     assert!(steps["removed"].contains_key("/etc/plenary/node.toml"), "{text}");
     let left = &steps["purged after use"];
     assert!(left.keys().all(|path| path.starts_with(home)), "{text}");

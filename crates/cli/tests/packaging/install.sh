@@ -1,6 +1,7 @@
 #!/bin/sh
 # Installs and purges the package $1 in a copy of this machine, which lies in $2 as long as this runs; this machine
-# stays as it is. Says after each step which files that are named after the package are there, and whose they are.
+# stays as it is. Says after each step which files that are named after the package are there, and whose they are;
+# and after ">" what some commands say.
 set -eu
 room=$2
 copy=$room/copy
@@ -20,6 +21,13 @@ files() {
   echo "$1:"
   # What is deleted there and stays here is a device in the folder of changes.
   find "$room/changes" -path '*plenary*' ! -type c -printf '%U /%P\n'
+}
+
+says() { # a step, and a command that need not succeed
+  step=$1
+  shift
+  within "$@" >"$room/said" 2>&1 || true
+  sed "s/^/> $step: /" "$room/said"
 }
 
 processor() { # what it has beside x86-64-v4
@@ -44,6 +52,8 @@ within dpkg --no-triggers --install package.deb
 chosen "with IFMA"
 within plenary init --name operator-a --org operator-a --address 192.0.2.1:26701
 files "in use"
+within mkdir /var/lib/plenary/data
+says refetch plenary node refetch
 processor avx512vbmi
 within /usr/lib/plenary/choose-build
 chosen moved

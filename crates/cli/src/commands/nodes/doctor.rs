@@ -35,7 +35,7 @@ use crate::{
         remote::Remote,
         settings::{self, Settings},
     },
-    commands::nodes::{config::gather, rebuild},
+    commands::nodes::{config::gather, rebuild, start},
     exit::Exit,
     files::read_file,
     problem::Problem,
@@ -224,8 +224,7 @@ fn at_home(
     }
     findings.extend(owner(home));
     findings.extend(ports(&settings));
-    let remedy = format!("plenary start --home {}, or systemctl start plenary", quoted(home.path()));
-    findings.push(Finding::ill("node", Exit::Unreachable, "it does not run", remedy));
+    findings.push(Finding::ill("node", Exit::Unreachable, "it does not run", start::command(home)));
     None
 }
 

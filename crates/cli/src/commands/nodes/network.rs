@@ -44,7 +44,7 @@ use crate::{
         backup, founders,
         founding::{self, Foundation, Request},
         listening::{ALONE, listening},
-        rebuild,
+        rebuild, start,
         validators::Register,
     },
     exit::Exit,
@@ -405,7 +405,7 @@ fn join(
         let is_same = read_file(&home.genesis(), BYTES_MAX)? == invitation.line;
         if is_same && invitation.continues.is_some() && !home.data().exists() {
             bring_log(path, home, &invitation.ledger(), screen)?;
-            return screen.done(&format!("plenary start --home {}", quoted(home.path())));
+            return screen.done(&start::command(home));
         }
         return Err(Problem::FileExists { path: home.genesis() });
     }
@@ -430,7 +430,7 @@ fn join(
     add_nodes(home, invitation, screen)?;
     // Written last: without it a node does not start.
     home.write(&home.genesis(), &invitation.line)?;
-    screen.done(&format!("plenary start --home {}", quoted(home.path())))
+    screen.done(&start::first_command(home))
 }
 
 /// Has a node that listens for its own machine alone listen where the invitation says that others call it.

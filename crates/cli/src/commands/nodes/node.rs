@@ -9,10 +9,10 @@ use serde_json::json;
 use crate::{
     args::{NodeVerb, Options},
     client::{machine::Machine, settings},
+    commands::nodes::start,
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    text::quoted,
 };
 
 /// Gives the order, and says what the node answers.
@@ -37,7 +37,7 @@ pub fn run(verb: &NodeVerb, options: &Options, machine: &Machine, screen: &mut S
         NodeVerb::Stop => {
             screen.say("the node has stopped");
             screen.json(&json!({ "stopped": true }))?;
-            screen.done(&format!("plenary start --home {}", quoted(home.path())))
+            screen.done(&start::command(&home))
         }
     }
 }
@@ -54,5 +54,5 @@ fn refetch(home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     screen.show(&aside.display().to_string())?;
     screen.json(&json!({ "aside": aside.display().to_string() }))?;
     screen.say("this is the old ledger: delete it once the node is READY, and not while others lack theirs as well");
-    screen.done(&format!("plenary start --home {}", quoted(home.path())))
+    screen.done(&start::command(home))
 }

@@ -1,5 +1,7 @@
 //! `plenary start`: runs a node until it is interrupted.
 
+use std::path::Path;
+
 use plenary_node::{Mode, home::Home, log, process};
 use serde_json::json;
 use tokio::{
@@ -15,7 +17,29 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
+
+/// The package's service; a container has the same home without it.
+const SERVICE: &str = "/lib/systemd/system/plenary.service";
+
+/// What the operator types so that the node in `home` runs again.
+pub fn command(home: &Home) -> String {
+    typed(home, "start")
+}
+
+/// What the operator types so that it runs from now on.
+pub fn first_command(home: &Home) -> String {
+    typed(home, "enable --now")
+}
+
+fn typed(home: &Home, order: &str) -> String {
+    if home.is_packaged() && Path::new(SERVICE).exists() {
+        format!("sudo systemctl {order} plenary")
+    } else {
+        format!("plenary start --home {}", quoted(home.path()))
+    }
+}
 
 /// Runs the node.
 pub fn run(args: &StartArgs, options: &Options, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {

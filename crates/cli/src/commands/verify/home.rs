@@ -16,7 +16,12 @@ use plenary_procedure::state::IdentityField;
 use plenary_vault::vault::Holding;
 use serde_json::{Value, json};
 
-use crate::{commands::nodes::rebuild, exit::Exit, problem::Problem, screen::Screen, text::quoted};
+use crate::{
+    commands::nodes::{rebuild, start},
+    exit::Exit,
+    problem::Problem,
+    screen::Screen,
+};
 
 /// Names that are shown of each kind; JSON has them all.
 const SHOWN_MAX: usize = 10;
@@ -45,7 +50,7 @@ pub fn run(folder: &Path, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
         "dossiers": dossiers, "entries": store.entries, "ledger": ledger.to_string(), "records": store.records,
         "subjects": store.subjects, "vault": vault.as_ref().map(vault_as_json),
     }))?;
-    screen.done(&format!("plenary start --home {}", quoted(folder)))
+    screen.done(&start::command(&Home::new(folder)))
 }
 
 fn describe_documents(InspectedDocuments { held, missing, erased, unnamed, begun }: &InspectedDocuments) -> String {
