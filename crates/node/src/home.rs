@@ -1,5 +1,6 @@
 //! A node's home: the folder that holds its configuration, keys and data.
 
+mod credentials;
 pub mod journal;
 pub mod keyfile;
 pub mod openssh;
@@ -7,7 +8,6 @@ mod ownership;
 
 use std::{
     collections::BTreeMap,
-    env,
     fs::{self, File, OpenOptions, TryLockError},
     io,
     os::unix::fs::FileExt as _,
@@ -36,6 +36,12 @@ pub enum HomeError {
     Locked {
         /// The home.
         home: PathBuf,
+    },
+    /// A new key was to be made, and the service would go on with an old one.
+    #[error("the service would use {path} in place of a new key\n  do: move that file out of its folder, and type this again; then the new key may take its place", path = path.display())]
+    Credential {
+        /// The old key.
+        path: PathBuf,
     },
     /// A key file cannot be used.
     #[error(transparent)]
@@ -153,13 +159,6 @@ impl Home {
         })
     }
 
-    /// Reads a key for one purpose: the one that systemd hands to the process, or the one in the home.
-    fn secret(&self, purpose: &str) -> Result<SigningKey, KeyFileError> {
-        let folder = env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from);
-        let handed = folder.map(|folder| folder.join(format!("plenary.{purpose}"))).filter(|path| path.exists());
-        handed.map_or_else(|| keyfile::read(&self.key(purpose)), |path| keyfile::read_credential(&path))
-    }
-
     /// The cosigning keys that there are, by the numbers of their files.
     pub fn cosigners(&self) -> Result<Vec<(PathBuf, SigningKey)>, HomeError> {
         let folder = self.0.join("keys");
@@ -208,6 +207,7 @@ impl Home {
 
     /// Writes four new keys; existing ones stay as they are.
     pub fn create_keys(&self, keys: &Keys) -> Result<(), HomeError> {
+        self.check_no_credentials()?;
         let folder = self.0.join("keys");
         make_folder(&folder).map_err(|error| HomeError::Io { path: folder, error })?;
         keyfile::create(&self.key("validator"), &keys.validator)?;

@@ -103,7 +103,12 @@ fn a_purged_package_leaves_nothing_but_what_a_node_has_made() {
     let home = "/var/lib/plenary";
     let key = steps["in use"][format!("{home}/keys/validator").as_str()];
     assert!(key != "0" && key == steps["in use"][home], "the home is the node's: {text}");
-    for said in ["> refetch: next: sudo systemctl start plenary"] {
+    for said in [
+        "> refetch: next: sudo systemctl start plenary",
+        "> credential:   ok    keys",
+        "> another home: created",
+        "> new node: error: the service would use /etc/credstore/plenary.validator",
+    ] {
         assert!(text.contains(said), "{said}\n{text}");
     }
     assert!(steps["removed"].contains_key("/etc/plenary/node.toml"), "{text}");

@@ -54,6 +54,17 @@ within plenary init --name operator-a --org operator-a --address 192.0.2.1:26701
 files "in use"
 within mkdir /var/lib/plenary/data
 says refetch plenary node refetch
+within mkdir -p /etc/credstore
+within mv /var/lib/plenary/keys/validator /etc/credstore/plenary.validator
+says credential plenary doctor
+says "another home" plenary init --home /tmp/other --name other --org other
+within mv /var/lib/plenary/keys /var/lib/plenary/keys.before
+within mv /etc/plenary/node.toml /tmp/node.toml
+within touch /etc/plenary/node.toml
+says "new node" plenary init --name operator-b --org operator-b
+within mv /tmp/node.toml /etc/plenary/node.toml
+within mv /var/lib/plenary/keys.before /var/lib/plenary/keys
+within mv /etc/credstore/plenary.validator /var/lib/plenary/keys/validator
 processor avx512vbmi
 within /usr/lib/plenary/choose-build
 chosen moved

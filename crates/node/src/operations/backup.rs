@@ -230,6 +230,7 @@ impl Backup {
         for path in [home.path().join("keys"), home.journal(), home.data(), home.genesis()] {
             absent(&path)?;
         }
+        home.check_no_credentials()?;
         make_folder(home.path()).map_err(io_of(home.path()))?;
         let _alone = home.lock()?;
         let contents = self.replay_to(home, told)?;

@@ -252,6 +252,7 @@ fn owner(register: &Register, name: &Name) -> Result<Name, Problem> {
 /// Puts a new key for blocks in place of one whose journal is lost; the old files are kept aside.
 fn replace_key(home: &Home) -> Result<(), Problem> {
     let _alone = home.lock()?;
+    home.check_replaceable("validator")?;
     let aside = |path: &Path| {
         let old = path.with_extension("old");
         if path.exists() { fs::rename(path, &old).map_err(|error| Problem::file(&old, error)) } else { Ok(()) }
