@@ -17,8 +17,8 @@ use tokio::{
 
 use crate::{opening::rebuild::Progress, shared::Shared};
 
-/// How often it is told where nothing else is asked for.
-const USUALLY: Duration = Duration::from_secs(10);
+/// How often it is told at least. An operator reads the status right after a start, when no other node is reached yet.
+const USUALLY: Duration = Duration::from_secs(2);
 
 /// How long it waits for a node that makes its ledger anew, from one sign of progress to the next.
 const PATIENCE: Duration = Duration::from_secs(300);
@@ -47,7 +47,7 @@ impl Supervisor {
         socket.connect_addr(&address.ok()?).ok()?;
         // A supervisor that does not read must not hold up the node.
         socket.set_nonblocking(true).ok()?;
-        let every = patience.and_then(|patience| patience.checked_div(3)).unwrap_or(USUALLY);
+        let every = patience.and_then(|patience| patience.checked_div(3)).unwrap_or(USUALLY).min(USUALLY);
         Some(Self { socket, every })
     }
 
@@ -132,9 +132,10 @@ mod tests {
                 UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&abstract_name).unwrap()).unwrap(),
             ),
         ];
-        for (name, listener) in listeners {
-            let supervisor = Supervisor::at(&name, Some(Duration::from_secs(30))).unwrap();
-            assert_eq!(supervisor.every, Duration::from_secs(10));
+        //    its patience, and how often it is told
+        for ((name, listener), (patience, every)) in listeners.into_iter().zip([(3, 1), (120, 2)]) {
+            let supervisor = Supervisor::at(&name, Some(Duration::from_secs(patience))).unwrap();
+            assert_eq!(supervisor.every, Duration::from_secs(every));
             supervisor.tell("READY=1");
             let mut heard = [0; 64];
             let length = listener.recv(&mut heard).unwrap();
