@@ -128,7 +128,7 @@ pub const CALL_WORK: Duration = Duration::from_millis(2);
 /// Calls that one client address may make at once; at least a full batch.
 pub const CALLS_BURST: u32 = 1_000;
 
-/// Client addresses whose buckets are kept; a full bucket needs no keeping.
+/// Client addresses whose buckets are kept; the fullest give way to new ones.
 pub const CLIENTS_MAX: usize = 8_192;
 
 /// The most entries that one page of events looks at: reading that many records

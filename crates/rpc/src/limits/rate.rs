@@ -15,6 +15,9 @@ use tokio::time::Instant;
 
 use crate::limits::{self, client::network};
 
+/// So many buckets make room at once, since all are looked at for that while other clients wait.
+const FORGOTTEN_AT_ONCE: usize = limits::CLIENTS_MAX / 8;
+
 /// How many calls one client address may make.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Rate {
@@ -93,10 +96,7 @@ impl RateLimiter {
         let (needed, client) = (thousandths(calls), network(client));
         let mut buckets = self.buckets.lock().unwrap_or_else(PoisonError::into_inner);
         if limits::CLIENTS_MAX <= buckets.len() && !buckets.contains_key(&client) {
-            buckets.retain(|_, bucket| self.left(*bucket, now) < self.full);
-            while limits::CLIENTS_MAX <= buckets.len() {
-                buckets.pop_first();
-            }
+            self.make_room(&mut buckets, now);
         }
         let bucket = buckets.entry(client).or_insert(Bucket { left: self.full, at: now });
         *bucket = Bucket { left: self.left(*bucket, now), at: now };
@@ -123,6 +123,15 @@ impl RateLimiter {
         let mut buckets = self.buckets.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(bucket) = buckets.get_mut(&network(client)) {
             bucket.left = bucket.left.saturating_add(thousandths(calls)).min(self.full);
+        }
+    }
+
+    /// Forgets the fullest buckets, whose clients gain least by a new one.
+    fn make_room(&self, buckets: &mut BTreeMap<IpAddr, Bucket>, now: Instant) {
+        let mut by_left = Vec::from_iter(buckets.iter().map(|(client, bucket)| (self.left(*bucket, now), *client)));
+        by_left.sort_unstable();
+        for (_, client) in by_left.iter().rev().take(FORGOTTEN_AT_ONCE) {
+            buckets.remove(client);
         }
     }
 
@@ -175,13 +184,16 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn buckets_are_bounded() {
+    async fn buckets_are_bounded_and_a_crowd_does_not_fill_an_empty_one() {
         let limiter = RateLimiter::new(Rate { per_second: 1, burst: 100 });
         let now = Instant::now();
-        for number in 0..20_000_u32 {
-            let address = IpAddr::from(number.to_be_bytes());
-            assert_eq!(limiter.take(address, 1, now), Ok(()));
+        let address = |number: u32| IpAddr::from(number.to_be_bytes());
+        let emptied = [0, u32::MAX].map(address);
+        assert_eq!(emptied.map(|client| limiter.take(client, 100, now)), [Ok(()); 2]);
+        for number in 1..20_000 {
+            assert_eq!(limiter.take(address(number), 1, now), Ok(()));
+            assert!(limiter.buckets.lock().unwrap().len() <= limits::CLIENTS_MAX);
         }
-        assert_eq!(limiter.buckets.lock().unwrap().len(), limits::CLIENTS_MAX);
+        assert_eq!(emptied.map(|client| limiter.take(client, 1, now)), [Err(Duration::from_secs(1)); 2]);
     }
 }
