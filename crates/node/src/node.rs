@@ -250,7 +250,7 @@ impl Node {
             self.shared.begin_signing(self.signer.validator());
             self.shared.status.update(|status| status.trouble = None);
         }
-        self.signer.resume(opened.file.timed_by(self.shared.counters.journal_syncs()), keys);
+        self.signer.resume(Some(opened.file), keys);
         let start = replica_start(&self.shared, opened.entries)?;
         let (replica, effects) =
             Replica::start(replica_config(self.shared.store.ledger()), secret, start, clock::now());

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use ed25519_dalek::SigningKey;
 use plenary_consensus::journal::Entry;
 use plenary_core::{Height, KeyName, Policy, Record, RecordFile, TreeHead, ValidatorKey, VerifiedRecord};
+use prometheus_client::metrics::histogram::Histogram;
 use tracing::{error, info};
 
 use crate::{
@@ -53,6 +54,8 @@ pub(crate) struct Signer {
     validator: ValidatorKey,
     /// A node without a seat has none, nor has one that has lost it.
     journal: Option<JournalFile>,
+    /// How long the syncs of each journal take.
+    syncs: Histogram,
     /// The keys that it signs with when it has a seat, unless it only follows.
     keys: Option<SigningKeys>,
     /// Whether the other validators have yet to tell what this key has signed.
@@ -60,19 +63,14 @@ pub(crate) struct Signer {
 }
 
 impl Signer {
-    /// The signer of the node in `home`, which has these keys if it is to sign.
-    pub(crate) const fn new(
-        home: Home,
-        validator: ValidatorKey,
-        journal: Option<JournalFile>,
-        keys: Option<SigningKeys>,
-    ) -> Self {
-        Self { home, validator, journal, keys, is_asking: false }
+    /// The signer of the node in `home`, as yet without journal and keys.
+    pub(crate) const fn new(home: Home, validator: ValidatorKey, syncs: Histogram) -> Self {
+        Self { home, validator, journal: None, syncs, keys: None, is_asking: false }
     }
 
-    /// Goes on with the journal that could be read only after the start; without keys, the node only follows.
-    pub(crate) fn resume(&mut self, journal: JournalFile, keys: Option<SigningKeys>) {
-        (self.journal, self.keys) = (Some(journal), keys);
+    /// Takes up the journal, at the start or once it can be read; without keys, the node only follows.
+    pub(crate) fn resume(&mut self, journal: Option<JournalFile>, keys: Option<SigningKeys>) {
+        (self.journal, self.keys) = (journal.map(|journal| journal.timed_by(self.syncs.clone())), keys);
     }
 
     /// The key that blocks are signed with.

@@ -22,6 +22,7 @@ use crate::{machine::Machine, typed::Done};
 const OPERATIONS: &str = include_str!("../../../../docs/operations.md");
 const ALERTS: &str = include_str!("../../../../node-config/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../node-config/dashboard.json");
+const BENCHMARK: &str = include_str!("../../src/commands/testnet/bench/metrics.rs");
 
 /// The labels that there are: none of them can hold a person, a document or an address.
 const LABELS: [&str; 13] = [
@@ -98,7 +99,7 @@ fn every_figure_that_is_named_exists_and_names_nobody() {
     assert!(figures.ends_with("# EOF\n"), "{figures}");
     let samples: Vec<&str> = figures.lines().filter(|line| !line.starts_with('#')).collect();
     let exist: BTreeSet<&str> = samples.iter().filter_map(|line| line.split(['{', ' ']).next()).collect();
-    for (file, text) in [("alerts.yml", ALERTS), ("dashboard.json", DASHBOARD)] {
+    for (file, text) in [("alerts.yml", ALERTS), ("dashboard.json", DASHBOARD), ("the benchmark", BENCHMARK)] {
         let missing: Vec<&str> = named(text).difference(&exist).copied().collect();
         assert!(missing.is_empty(), "{file} names {missing:?}, which this node has not:\n{figures}");
     }
