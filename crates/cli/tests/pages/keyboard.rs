@@ -23,11 +23,14 @@ pub(crate) fn press(browser: &mut Chromium, (key, number, text): (&str, u8, &str
 }
 
 /// Goes on from stop to stop until the one that a selector names; each must show that it has the focus.
+///
+/// After a page's last stop some browsers have one of their own, which leaves the page's body as what is active.
 pub(crate) fn go_to(browser: &mut Chromium, selector: &str) {
     const STOP: &str = "(selector) => { const it = document.activeElement; \
         const shows = (one) => { const { outlineStyle, outlineWidth } = getComputedStyle(one); \
         return outlineStyle !== 'none' && parseFloat(outlineWidth) >= 2; }; \
-        return [it.matches(selector), [it, ...(it.labels ?? [])].some(shows), it.outerHTML]; }";
+        return [it.matches(selector), it === document.body || [it, ...(it.labels ?? [])].some(shows), \
+        it.outerHTML]; }";
     for _ in 0..STOPS_MAX {
         press(browser, TAB);
         let stop = browser.evaluate(&format!("({STOP})({})", json!(selector)));

@@ -254,7 +254,10 @@ fn look(browser: &mut Chromium, page: &str, tools: Option<&Tools>) -> Vec<String
 fn trouble(message: &Value, node: &str) -> Option<String> {
     let told = &message["params"];
     let is_bad = |level: &Value| ["error", "warning", "assert"].iter().any(|bad| level == bad);
+    // Chromium 150 says so of fonts that it still has from the page before, if it stays on a page for some seconds.
+    let is_of_a_kept_font = |text: &str| text.contains(".woff2 was preloaded using link preload but not used within");
     match message["method"].as_str()? {
+        "Log.entryAdded" if told["entry"]["text"].as_str().is_some_and(is_of_a_kept_font) => None,
         "Network.requestWillBeSent" => {
             let url = told["request"]["url"].as_str()?;
             (!url.starts_with(&format!("{node}/"))).then(|| format!("asks for {url}"))
