@@ -166,8 +166,9 @@ fn share(
 
 /// The names that the node answers to: for members, and for those who watch it.
 fn hosts(config: &Config, public_url: &str, (web, ops): (SocketAddr, SocketAddr)) -> Result<(Hosts, Hosts), NodeError> {
-    let names = |port| Hosts::new(port, config.web.public_url.as_deref(), public_url);
-    Ok((names(web.port())?.behind(config.web.proxy), names(ops.port())?.and_addresses()))
+    let names =
+        |at: SocketAddr| Hosts::new(at.port(), config.web.public_url.as_deref(), public_url).map(|it| it.at(at));
+    Ok((names(web)?.behind(config.web.proxy), names(ops)?.and_addresses()))
 }
 
 /// Listens on the address that `setting` names.

@@ -16,6 +16,7 @@ use plenary_node::{
 };
 
 use plenary_tests::skip::skip;
+use serde_json::Value;
 
 use crate::machine::Machine;
 
@@ -102,6 +103,31 @@ fn a_node_that_root_has_run_leaves_its_home_to_the_owner() {
         assert_eq!(fs::metadata(&path).unwrap().uid(), NOBODY, "{}", path.display());
     }
     assert!(!machine.doctor("").1.contains("warn  owner"));
+}
+
+#[test]
+fn a_node_can_be_asked_wherever_it_listens() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 2");
+    machine.must(&format!("testnet stop {PATIENT}"));
+    let (home, port) = (machine.node(PATIENT), Config::read(&machine.node(PATIENT)).unwrap().web.listen.port());
+    // The second is not written as a loopback address, and needs no network.
+    for host in ["0.0.0.0", "[::ffff:127.0.0.1]"] {
+        if TcpListener::bind(format!("{host}:0")).is_err() {
+            return skip("this machine has no IPv6");
+        }
+        let at = format!("--home {} --web.listen {host}:{port}", home.display());
+        let mut node = machine.command(&format!("start --json {at}"));
+        let mut node = node.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
+        let mut told = serde_json::Deserializer::from_reader(node.stdout.take().unwrap()).into_iter::<Value>();
+        let url = told.next().unwrap().unwrap()["url"].as_str().unwrap().to_owned();
+        let (status, doctor) =
+            (machine.type_in(&format!("status --ready --node {url}")), machine.type_in(&format!("doctor {at}")));
+        machine.must(&format!("node stop --home {}", home.display()));
+        node.wait().unwrap();
+        assert!(status.said().contains("warn  edition"), "{url}: {status:?}");
+        assert!(doctor.said().contains(&format!("{PATIENT} answers at {url}")), "{url}: {doctor:?}");
+    }
 }
 
 /// Validators that are away, and a port where nobody is.

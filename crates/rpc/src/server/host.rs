@@ -1,7 +1,7 @@
 //! The names that a node answers to, so that no other site's page reaches it
 //! through a name of its own; and the proxy that calls it for others.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 
 use axum::http::HeaderMap;
 use thiserror::Error;
@@ -15,13 +15,15 @@ const FORWARDED_FOR: &str = "x-forwarded-for";
 pub struct PublicUrlError;
 
 /// The names that a node answers to: those of the machine's own loopback
-/// addresses, and its public one.
+/// addresses, the address that it listens on, and its public one.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Hosts {
     /// The host name in `web.public_url`, without its port.
     public: Option<String>,
     /// A local name and port, to be shown.
     local: String,
+    /// The one address that the node listens on, where that is no loopback address.
+    own: Option<IpAddr>,
     /// Where `web.public_url` was read, to be shown.
     setting: String,
     /// Whether every address is a name of the node.
@@ -39,10 +41,19 @@ impl Hosts {
         Ok(Self {
             public: public_url.map(public_host).transpose()?,
             local: format!("localhost:{port}"),
+            own: None,
             setting: setting.to_owned(),
             takes_addresses: false,
             proxy: None,
         })
+    }
+
+    /// The same names of a node that listens on `address`, which may be the only way to it from its own machine.
+    pub fn at(self, address: SocketAddr) -> Self {
+        if address.ip().is_loopback() || address.ip().is_unspecified() {
+            return self;
+        }
+        Self { local: address.to_string(), own: Some(address.ip()), ..self }
     }
 
     /// The same names and every address. Another site can make a name of its own
@@ -69,7 +80,7 @@ impl Hosts {
             return false;
         };
         let address = host.trim_matches(['[', ']']).parse::<IpAddr>();
-        address.is_ok_and(|address| self.takes_addresses || address.is_loopback())
+        address.is_ok_and(|address| self.takes_addresses || address.is_loopback() || self.own == Some(address))
             || host.eq_ignore_ascii_case("localhost")
             || self.public.as_ref().is_some_and(|public| host.eq_ignore_ascii_case(public))
     }
@@ -149,6 +160,22 @@ mod tests {
         ] {
             assert_eq!(hosts.admits(host), admitted, "{host:?}");
         }
+    }
+
+    #[test]
+    fn the_address_that_a_node_listens_on_is_a_name_of_it() {
+        let at = |address: &str| Hosts::new(8645, None, "node.toml").unwrap().at(address.parse().unwrap());
+        //    it listens on, Host, admitted
+        for (address, host, admitted) in [
+            ("192.0.2.1:8645", "192.0.2.1:8645", true),
+            ("192.0.2.1:8645", "192.0.2.2:8645", false),
+            ("192.0.2.1:8645", "localhost:8645", true),
+            ("[2001:db8::1]:8645", "[2001:db8::1]:8645", true),
+            ("0.0.0.0:8645", "0.0.0.0:8645", false),
+        ] {
+            assert_eq!(at(address).admits(host), admitted, "{host} at {address}");
+        }
+        assert!(at("192.0.2.1:8645").refusal(None).starts_with("this node answers to 192.0.2.1:8645 only"));
     }
 
     #[test]

@@ -147,8 +147,7 @@ pub fn run(args: &DoctorArgs, options: &Options, machine: &Machine, screen: &mut
     if let Some(config) = is_up {
         let mut settings = Settings::gather(options, machine)?;
         // Ask the node of this home, even if the operator's settings name another one.
-        let answers_here = |address: &SocketAddr| address.ip().is_loopback() || address.ip().is_unspecified();
-        if let (Some(config), None) = (config.as_ref().filter(|it| answers_here(&it.web.listen)), &options.node) {
+        if let (Some(config), None) = (&config, &options.node) {
             settings.node = settings::reached(config.web.listen);
         }
         let remote = Remote::new(&settings.node, Credentials::of(&settings, machine));

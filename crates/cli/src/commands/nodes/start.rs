@@ -67,8 +67,8 @@ pub fn run(args: &StartArgs, options: &Options, machine: &Machine, screen: &mut 
         });
         let mut told = Ok(());
         let tell = |started: plenary_node::Started| {
-            let url = format!("http://{}", started.web);
-            screen.say(&format!("listening for members on {url}"));
+            let url = settings::reached(started.web);
+            screen.say(&format!("listening for members on http://{}", started.web));
             screen.say(&format!("health and figures on http://{}/readyz and /metrics", started.ops));
             screen.next(&format!("in another terminal: plenary status --node {url}"));
             told = screen.json(&json!({ "url": url }));

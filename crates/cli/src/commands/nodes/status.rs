@@ -85,7 +85,11 @@ fn watch(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem
 fn checks(health: &Health) -> String {
     let mut text = format!("{}\n", if health.ready { "READY" } else { "NOT READY" });
     for check in &health.checks {
-        let word = if check.holds { "ok" } else { "FAIL" };
+        let word = match (check.holds, doctor::warning(&check.name, &check.words)) {
+            (true, None) => "ok",
+            (true, Some(_)) => "warn",
+            (false, _) => "FAIL",
+        };
         let since = check.since.map(|since| format!(", since {since}")).unwrap_or_default();
         text.push_str(&format!("  {word:<4}  {}: {}{since}\n", plain(&check.name), plain(&check.words)));
     }
