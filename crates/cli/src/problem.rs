@@ -446,14 +446,20 @@ fn message_of_node(error: &ClientError) -> String {
     }
 }
 
+/// How the address of a node begins that whoever asks can start.
+const OWN_MACHINE: [&str; 3] = ["http://localhost:", "http://127.0.0.1:", "http://[::1]:"];
+
 fn explanation_of_node(error: &ClientError) -> Explanation {
     match error {
         ClientError::Address(_) => {
             Explanation::remedy("give the node with --node https://HOST, --node http://HOST:PORT or PLENARY_NODE")
         }
-        ClientError::Unreachable(_) => {
+        ClientError::Unreachable(url) if OWN_MACHINE.iter().any(|own| url.starts_with(own)) => {
             Explanation::remedy("start the node, or give another with --node http://HOST:PORT or PLENARY_NODE")
         }
+        ClientError::Unreachable(_) => Explanation::remedy(
+            "check the address and this machine's connection, or ask who runs the node; --node or PLENARY_NODE gives another",
+        ),
         ClientError::Untrusted { .. } => Explanation::remedy(
             "check the address; SSL_CERT_FILE can name a certificate that your organisation made itself",
         ),
@@ -523,6 +529,16 @@ mod tests {
              do: chmod 600 /home/a/.ssh/id_ed25519\n"
         );
         assert_eq!(problem.exit(), Exit::Key);
+    }
+
+    #[test]
+    fn nobody_is_told_to_start_a_node_of_others() {
+        for (url, remedy) in
+            [("http://localhost:8645", "do: start the node"), ("https://ledger.example.org", "do: check the address")]
+        {
+            let said = Problem::Node(ClientError::Unreachable(url.into())).message();
+            assert!(said.contains(remedy), "{said}");
+        }
     }
 
     #[test]

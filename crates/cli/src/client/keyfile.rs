@@ -43,7 +43,7 @@ impl KeyFile {
     pub fn open(path: &Path) -> Result<Self, Problem> {
         let form = || KeyProblem::Form { path: path.to_path_buf() };
         if path.extension().is_some_and(|extension| extension == "pub") {
-            let public = read_public(path)?;
+            let public = openssh::read_public(&read_text(path)?).ok_or_else(form)?;
             return Ok(Self { path: path.to_path_buf(), public, hold: Hold::Elsewhere });
         }
         check_mode(path)?;
@@ -192,8 +192,11 @@ fn read_text(path: &Path) -> Result<String, Problem> {
     saved::decode(&Zeroizing::new(bytes)).map_err(|_| form().into())
 }
 
-/// Reads a public key; its comment stays in the file.
+/// Reads the public key of somebody who is named in a record; its comment stays in the file.
 pub fn read_public(path: &Path) -> Result<MemberKey, Problem> {
+    if path.try_exists().is_ok_and(|exists| !exists) {
+        return Err(KeyProblem::MissingPublic { path: path.to_path_buf() }.into());
+    }
     openssh::read_public(&read_text(path)?).ok_or_else(|| KeyProblem::Form { path: path.to_path_buf() }.into())
 }
 
@@ -334,6 +337,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("key");
         assert!(matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Missing { .. }))));
+        let said = read_public(&path).unwrap_err().message();
+        assert!(said.contains("put the .pub file there") && !said.contains("--key"), "{said}");
         fs::write(&path, "no key").unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).unwrap();
         assert!(matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Form { .. }))));

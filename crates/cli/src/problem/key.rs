@@ -25,6 +25,12 @@ pub enum KeyProblem {
         /// The file.
         path: PathBuf,
     },
+    /// There is no file where a form or a command names somebody's public key.
+    #[error("there is no key file")]
+    MissingPublic {
+        /// The file.
+        path: PathBuf,
+    },
     /// The file is no key that a member may use.
     #[error("the file holds no OpenSSH Ed25519 key")]
     Form {
@@ -82,6 +88,10 @@ impl KeyProblem {
             Self::Missing { path } => {
                 Explanation::new(path.display().to_string(), "plenary key new, or give the key with --key FILE")
             }
+            Self::MissingPublic { path } => Explanation::new(
+                path.display().to_string(),
+                "correct the path, or put the .pub file there that the key's holder has got from plenary key new",
+            ),
             Self::Form { path } => Explanation::new(
                 path.display().to_string(),
                 "use an ssh-ed25519 or sk-ssh-ed25519 key; plenary key new makes one, and PuTTYgen exports a .ppk as one",
