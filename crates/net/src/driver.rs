@@ -6,7 +6,7 @@ use std::{
 };
 
 use libp2p::{
-    Swarm,
+    PeerId, Swarm,
     futures::StreamExt as _,
     gossipsub::{self, MessageAcceptance, TopicHash},
     ping,
@@ -69,6 +69,8 @@ pub(crate) struct Driver {
     next_request: u64,
     /// What this node's program says of itself.
     statement: Vec<u8>,
+    /// What it has said since, for as long as that may be unanswered.
+    stated: Vec<(PeerId, OutboundRequestId)>,
 }
 
 impl Driver {
@@ -102,6 +104,7 @@ impl Driver {
             outbound: BTreeMap::new(),
             next_request: 0,
             statement,
+            stated: Vec::new(),
         }
     }
 
@@ -201,14 +204,21 @@ impl Driver {
                 }
             }
             Control::SetPeers(peers) => self.set_peers(&peers),
-            Control::State { to, statement } => {
-                let is_meant = |peer| to.is_none_or(|to| to == peer) && self.connections.is_joined(peer);
-                let peers = self.swarm.connected_peers().filter(|peer| is_meant(PeerName::from_id(**peer)));
-                for peer in peers.copied().collect::<Vec<_>>() {
-                    self.swarm.behaviour_mut().statements.send_request(&peer, Ok(statement.clone()));
-                }
-            }
+            Control::State { to, statement } => self.state(to, &statement),
             Control::Report { peer, misbehaviour } => self.cut(peer, misbehaviour),
+        }
+    }
+
+    fn state(&mut self, to: Option<PeerName>, statement: &[u8]) {
+        let is_meant = |peer| to.is_none_or(|to| to == peer) && self.connections.is_joined(peer);
+        let peers = self.swarm.connected_peers().filter(|peer| is_meant(PeerName::from_id(**peer)));
+        let peers = Vec::from_iter(peers.copied());
+        let statements = &mut self.swarm.behaviour_mut().statements;
+        self.stated.retain(|(peer, id)| statements.is_pending_outbound(peer, id));
+        for peer in peers {
+            if self.stated.iter().filter(|(told, _)| *told == peer).count() < limits::STATEMENTS_UNANSWERED {
+                self.stated.push((peer, statements.send_request(&peer, Ok(statement.to_vec()))));
+            }
         }
     }
 

@@ -118,7 +118,7 @@ impl Handle {
         self.control.try_send(Control::Respond { id, bytes }).map_err(Error::from)
     }
 
-    /// Tells one peer, or all, what this node now says of itself.
+    /// Tells one peer, or all, what this node now says of itself, but none that has yet to answer several such.
     pub fn state(&self, to: Option<PeerName>, statement: Vec<u8>) -> Result<(), Error> {
         self.control.try_send(Control::State { to, statement }).map_err(Error::from)
     }

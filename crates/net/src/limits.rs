@@ -29,6 +29,9 @@ pub const EXCHANGE_STREAMS: usize = 4;
 /// The same for statements, which do not wait for each other: as a connection opens, each side asks, greets, and may
 /// have a heartbeat due.
 pub const STATEMENT_STREAMS: usize = 8;
+/// Statements that a peer has not answered, after which it is told no more: over a link that stood still it would get
+/// them all at once. With the question, that is one side's half of the streams.
+pub const STATEMENTS_UNANSWERED: usize = 3;
 
 /// Connections with one peer. A second one would split the gossip streams.
 pub const CONNECTIONS_PER_PEER: u32 = 1;

@@ -209,16 +209,24 @@ async fn a_statement_reaches_whom_it_is_for() {
     }
 }
 
-/// The two questions of a new connection may still be open.
+/// The two questions of a new connection may still be open. No answer comes between these: the test has one thread.
 #[tokio::test]
-async fn no_statement_is_lost_of_those_that_a_new_connection_brings() {
+async fn a_peer_hears_the_first_statements_and_no_more_until_it_has_answered() {
     let mut nodes = connected(&[96, 97]).await;
-    let (peer, statements) = (nodes[0].name, Vec::from_iter((0..6).map(|number| vec![number])));
-    for statement in &statements {
-        nodes[0].handle.state(None, statement.clone()).unwrap();
+    let number = |event: &Event| match event {
+        Event::Stated { bytes, .. } if bytes.len() == 1 => Some(bytes[0]),
+        _ => None,
+    };
+    (0..20).for_each(|number| nodes[0].handle.state(None, vec![number]).unwrap());
+    let mut heard = Vec::new();
+    for _ in 0..3 {
+        heard.push(nodes[1].until("hears a statement", number).await);
     }
-    for bytes in statements {
-        let stated = Event::Stated { peer, bytes };
-        nodes[1].until("hears each statement", |event| (*event == stated).then_some(())).await;
-    }
+    heard.sort_unstable();
+    assert_eq!(heard, [0, 1, 2]);
+    // This comes behind the answers.
+    nodes[1].handle.state(None, vec![20]).unwrap();
+    nodes[0].until("has its answers", number).await;
+    nodes[0].handle.state(None, vec![21]).unwrap();
+    assert_eq!(nodes[1].until("is told again", number).await, 21);
 }
