@@ -43,6 +43,12 @@ pub enum HomeError {
         /// The old key.
         path: PathBuf,
     },
+    /// Root was to work in the service's home, where somebody else has made a link.
+    #[error("{path} is a link that root has not made, and could lead root to any file of this machine\n  do: if you have made it, sudo chown --no-dereference root {path}; if not, remove it and find out who has", path = quoted(path))]
+    Link {
+        /// The link.
+        path: PathBuf,
+    },
     /// A key file cannot be used.
     #[error(transparent)]
     Key(#[from] KeyFileError),
@@ -135,6 +141,7 @@ impl Home {
 
     /// Keeps other processes out for as long as the file lives.
     pub fn lock(&self) -> Result<File, HomeError> {
+        self.check_links()?;
         let path = self.0.join("lock");
         let io = |error| HomeError::Io { path: path.clone(), error };
         let file = File::create(&path).map_err(io)?;
@@ -221,6 +228,7 @@ impl Home {
     ///
     /// A package links settings to where a machine's settings are; the link stays.
     pub fn write(&self, path: &Path, bytes: &[u8]) -> Result<(), HomeError> {
+        self.check_links()?;
         let path = &fs::read_link(path).map_or_else(|_| path.to_path_buf(), |target| parent(path).join(target));
         let partial = path.with_extension("partial");
         let write = || {

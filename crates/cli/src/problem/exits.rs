@@ -52,7 +52,7 @@ pub(super) fn of_node(error: &NodeError) -> Exit {
 /// A home cannot be used.
 pub(super) fn of_home(error: &HomeError) -> Exit {
     match error {
-        HomeError::Locked { .. } | HomeError::Credential { .. } => Exit::Conflict,
+        HomeError::Locked { .. } | HomeError::Credential { .. } | HomeError::Link { .. } => Exit::Conflict,
         HomeError::Io { error, .. } => of_io(error),
         HomeError::Key(error) => of_key(error),
     }

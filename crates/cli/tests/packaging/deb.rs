@@ -105,7 +105,12 @@ fn a_purged_package_leaves_nothing_but_what_a_node_has_made() {
     assert!(key != "0" && key == steps["in use"][home], "the home is the node's: {text}");
     for said in [
         "> refetch: next: sudo systemctl start plenary",
+        "> link: error: /var/lib/plenary/lock is a link that root has not made",
+        "> behind the link: precious",
+        "> further link: error: /var/lib/plenary/documents/ab is a link that root has not made",
+        "> own link: next: sudo systemctl start plenary",
         "> credential:   ok    keys",
+        "> open credential: error: the key file can be read by others",
         "> another home: created",
         "> new node: error: the service would use /etc/credstore/plenary.validator",
     ] {

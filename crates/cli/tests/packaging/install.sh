@@ -54,9 +54,26 @@ within plenary init --name operator-a --org operator-a --address 192.0.2.1:26701
 files "in use"
 within mkdir /var/lib/plenary/data
 says refetch plenary node refetch
+within sh -c 'echo precious >/etc/precious && ln -s /etc/precious /var/lib/plenary/lock.link'
+within chown --recursive plenary: /var/lib/plenary
+within mv /var/lib/plenary/lock.link /var/lib/plenary/lock
+says link plenary node refetch
+says "behind the link" cat /etc/precious
+within rm /var/lib/plenary/lock
+within mkdir /var/lib/plenary/data /srv/shelf
+within ln -s /srv/shelf /var/lib/plenary/documents
+within ln -s /etc/precious /srv/shelf/ab
+within chown --no-dereference plenary /srv/shelf/ab
+says "further link" plenary node refetch
+within rm /srv/shelf/ab
+says "own link" plenary node refetch
+within rm /var/lib/plenary/documents
 within mkdir -p /etc/credstore
 within mv /var/lib/plenary/keys/validator /etc/credstore/plenary.validator
 says credential plenary doctor
+within chmod 644 /etc/credstore/plenary.validator
+says "open credential" plenary config check
+within chmod 600 /etc/credstore/plenary.validator
 says "another home" plenary init --home /tmp/other --name other --org other
 within mv /var/lib/plenary/keys /var/lib/plenary/keys.before
 within mv /etc/plenary/node.toml /tmp/node.toml

@@ -24,6 +24,11 @@ impl Home {
         handed.map_or_else(|| keyfile::read(&self.key(purpose)), |path| keyfile::read_credential(&path))
     }
 
+    /// Whether there is such a key in either place, as far as the user of this process can see.
+    pub fn has_key(&self, purpose: &str) -> bool {
+        self.credential(purpose).is_some() || self.key(purpose).exists()
+    }
+
     /// Refuses where a new key for this purpose would not be the one that the service uses.
     pub fn check_replaceable(&self, purpose: &str) -> Result<(), HomeError> {
         self.credential(purpose).map_or(Ok(()), |path| Err(HomeError::Credential { path }))

@@ -1,7 +1,8 @@
 //! Whom the files of a home belong to.
 //!
 //! The service has a user of its own, and its operator types `sudo plenary`. What root makes in the home is therefore
-//! given to the home's owner. Links stay as they are: that user can make one to any file of the machine.
+//! given to the home's owner. That user can make a link to any file of the machine, so links are never given away, and
+//! root does not write in the service's home while one of that user's is there.
 
 use std::{
     fs, io,
@@ -12,11 +13,41 @@ use std::{
 use rustix::process::{Uid, geteuid};
 
 use super::{Home, HomeError, parent};
+use crate::config::FILE_NAME;
 
 /// The file system's own folder, where the home has a disk to itself.
 const LOST_AND_FOUND: &str = "lost+found";
 
+/// Where the package's link in the home leads. That one may be the user's, as it is after `chown --recursive`.
+const SETTINGS: &str = "/etc/plenary/node.toml";
+
 impl Home {
+    /// Refuses where root could be led out of the service's home. A link that is made after this is not seen.
+    pub(super) fn check_links(&self) -> Result<(), HomeError> {
+        let is_guarded = geteuid().is_root() && self.is_packaged();
+        let mut folders = Vec::from_iter(is_guarded.then(|| self.path().to_path_buf()));
+        while let Some(folder) = folders.pop() {
+            for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+                let path = entry.path();
+                if entry.file_type().is_ok_and(|kind| kind.is_file()) {
+                    continue;
+                }
+                if self.is_foreign_link(&path) {
+                    return Err(HomeError::Link { path });
+                }
+                // Behind a link of root's own the user may write as well.
+                folders.push(path);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_foreign_link(&self, path: &Path) -> bool {
+        let Ok(target) = fs::read_link(path) else { return false };
+        let is_the_packages = path == self.path().join(FILE_NAME) && target == Path::new(SETTINGS);
+        !is_the_packages && !fs::symlink_metadata(path).is_ok_and(|link| is_roots(&link))
+    }
+
     /// Gives new files of the store to the node's owner, also if an administrator has opened it; it must be closed.
     pub(crate) fn take_over_data(&self) -> Result<(), HomeError> {
         let path = self.data();
@@ -35,7 +66,6 @@ impl Home {
 
     /// What belongs to root in the home of another user, each folder before what is in it.
     pub fn made_by_root(&self) -> Vec<PathBuf> {
-        let is_roots = |found: &fs::Metadata| found.uid() == Uid::ROOT.as_raw();
         let is_anothers = fs::metadata(self.path()).is_ok_and(|home| !is_roots(&home));
         let (mut made, mut folders) = (Vec::new(), Vec::from_iter(is_anothers.then(|| self.path().to_path_buf())));
         while let Some(folder) = folders.pop() {
@@ -48,6 +78,10 @@ impl Home {
         }
         made
     }
+}
+
+fn is_roots(found: &fs::Metadata) -> bool {
+    found.uid() == Uid::ROOT.as_raw()
 }
 
 /// Gives a new file or folder to the owner of the folder that it is in.

@@ -62,7 +62,7 @@ fn show(with_origin: bool, settings: &config::Settings, screen: &mut Screen<'_>)
 
 /// Checks what the node would refuse at its start, whether it runs already or not.
 fn check(settings: &config::Settings, home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    if home.key("validator").exists() {
+    if home.has_key("validator") {
         match home.keys() {
             Err(HomeError::Key(KeyFileError::Io { path, error }))
                 if error.kind() == io::ErrorKind::PermissionDenied && owner(&path) == owner(home.path()) =>

@@ -180,7 +180,9 @@ impl Testnet {
     pub fn lock(&self) -> Result<File, Problem> {
         Home::new(&self.home).lock().map_err(|error| match error {
             HomeError::Locked { home } => TestnetProblem::Playing { home }.into(),
-            HomeError::Io { .. } | HomeError::Credential { .. } | HomeError::Key(_) => error.into(),
+            HomeError::Io { .. } | HomeError::Credential { .. } | HomeError::Link { .. } | HomeError::Key(_) => {
+                error.into()
+            }
         })
     }
 
