@@ -33,7 +33,7 @@ use crate::{
         streams::{Lane, Opened, Writer},
     },
     members::{Connections, Members},
-    redial::DialSchedule,
+    redial::{Caller, DialSchedule},
     topic::{PerTopic, RequestKind, Topic},
     transport::{multiaddr, socket_address},
 };
@@ -334,11 +334,11 @@ impl Driver {
                     self.tell(Event::Listening { address });
                 }
             }
-            SwarmEvent::ConnectionEstablished { peer_id, connection_id, .. } => {
+            SwarmEvent::ConnectionEstablished { peer_id, connection_id, endpoint, .. } => {
                 let peer = PeerName::from_id(peer_id);
                 self.connections.opened(peer, Instant::now());
                 self.members.reconnected(peer);
-                self.dials.connected(peer);
+                self.dials.connected(peer, if endpoint.is_dialer() { Caller::Own } else { Caller::Peer });
                 self.links.connected(peer, connection_id);
                 self.choose_route();
             }
@@ -372,6 +372,8 @@ impl Driver {
         } else if self.connections.is_stale(peer, Instant::now()) {
             tracing::debug!(%peer, "connects again, closing its old connection");
             self.disconnect(peer);
+        } else {
+            self.connections.crossed(peer);
         }
     }
 

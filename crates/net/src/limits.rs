@@ -71,9 +71,12 @@ pub const REDIAL_FIRST: Duration = Duration::from_millis(100);
 /// Longest wait before a peer is dialled again, so that a restarted validator
 /// votes again within ten seconds.
 pub const REDIAL_LAST: Duration = Duration::from_millis(1500);
-/// How much later the peer with the greater name dials, so that two which lost
-/// each other do not both dial and both refuse.
+/// How much later the peer with the greater name dials. Of two calls that cross, each side takes the other's and
+/// refuses its own, so both are lost.
 pub const REDIAL_GREATER_NAME: Duration = Duration::from_millis(150);
+/// How long that peer waits once a call of the other has ended. Between continents calls cross that are further
+/// apart than the above; this is beyond the other's longest wait and a round trip.
+pub const REDIAL_CALLED: Duration = Duration::from_secs(3);
 /// How long a peer that misbehaved is kept out: long enough to make an attack
 /// slow, short enough for an operator who has repaired the fault.
 pub const CUT_TIME: Duration = Duration::from_secs(30);

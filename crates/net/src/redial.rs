@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use crate::{
     identity::{Peer, PeerName},
-    limits::{REDIAL_FIRST, REDIAL_GREATER_NAME, REDIAL_LAST},
+    limits::{REDIAL_CALLED, REDIAL_FIRST, REDIAL_GREATER_NAME, REDIAL_LAST},
 };
 
 /// The peers to keep connected, and when each is dialled next.
@@ -17,10 +17,17 @@ pub(crate) struct DialSchedule {
     targets: BTreeMap<PeerName, Target>,
 }
 
+/// Who has opened a connection.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Caller {
+    Own,
+    Peer,
+}
+
 #[derive(Debug)]
 struct Target {
     address: SocketAddr,
-    connected: bool,
+    connected: Option<Caller>,
     /// Dials since the peer last joined every topic.
     failures: u32,
     /// `None` while a dial is under way or the peer is connected.
@@ -41,7 +48,7 @@ impl DialSchedule {
         self.targets.retain(|name, _| wanted.contains_key(name));
         for (name, address) in wanted {
             let due = now.checked_add(self.head_start(name));
-            let target = self.targets.entry(name).or_insert(Target { address, connected: false, failures: 0, due });
+            let target = self.targets.entry(name).or_insert(Target { address, connected: None, failures: 0, due });
             target.address = address;
         }
     }
@@ -62,9 +69,9 @@ impl DialSchedule {
     }
 
     /// A connection with `peer` is open; it need not be dialled.
-    pub(crate) fn connected(&mut self, peer: PeerName) {
+    pub(crate) fn connected(&mut self, peer: PeerName, caller: Caller) {
         if let Some(target) = self.targets.get_mut(&peer) {
-            target.connected = true;
+            target.connected = Some(caller);
             target.due = None;
         }
     }
@@ -78,10 +85,12 @@ impl DialSchedule {
 
     /// The connection with `peer` is gone.
     pub(crate) fn lost(&mut self, peer: PeerName, now: Instant) {
-        if let Some(target) = self.targets.get_mut(&peer) {
-            target.connected = false;
+        let Some(target) = self.targets.get_mut(&peer) else { return };
+        if target.connected.take() == Some(Caller::Peer) && peer < self.own {
+            target.due = now.checked_add(REDIAL_CALLED);
+        } else {
+            self.failed(peer, now);
         }
-        self.failed(peer, now);
     }
 
     /// A dial of `peer` failed.
@@ -89,7 +98,7 @@ impl DialSchedule {
         let head_start = self.head_start(peer);
         let own = self.own;
         let Some(target) = self.targets.get_mut(&peer) else { return };
-        if target.connected {
+        if target.connected.is_some() {
             return;
         }
         let wait = backoff(own, peer, target.failures).saturating_add(head_start);
@@ -164,13 +173,29 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn the_greater_leaves_the_next_call_to_a_peer_that_has_called() {
+        let (smaller, greater) = names();
+        let now = Instant::now();
+        let wait = |own, other, caller| {
+            let mut schedule = schedule(own, other, now);
+            (0..40).for_each(|_| schedule.failed(other, now));
+            schedule.connected(other, caller);
+            schedule.lost(other, now);
+            schedule.next().unwrap() - now
+        };
+        let distance = Duration::from_secs(1);
+        assert!(wait(smaller, greater, Caller::Peer) + distance < wait(greater, smaller, Caller::Peer));
+        assert!(wait(greater, smaller, Caller::Own) < REDIAL_CALLED, "the other may not know where to call");
+    }
+
+    #[tokio::test]
     async fn a_connected_or_forgotten_peer_is_not_dialled() {
         let (own, other) = names();
         let now = Instant::now();
         let mut schedule = schedule(own, other, now);
         assert_eq!(schedule.take_due(now).len(), 1);
         assert_eq!(schedule.take_due(now), []);
-        schedule.connected(other);
+        schedule.connected(other, Caller::Own);
         schedule.failed(other, now);
         assert_eq!(schedule.next(), None);
         schedule.keep(&[], now);

@@ -3,6 +3,8 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a test looks for one event among many")]
 
 #[cfg(test)]
+mod distance;
+#[cfg(test)]
 mod hostile;
 #[cfg(test)]
 mod links;

@@ -108,6 +108,11 @@ impl Node {
         others.any(|event| format!("{event:?}").contains(&peer.to_string()))
     }
 
+    /// Whether this very event was seen, and not asked for.
+    pub(crate) fn has_seen_event(&self, event: &Event) -> bool {
+        self.seen.contains(event)
+    }
+
     /// Whether a message was seen, and not asked for, that is so.
     pub(crate) fn has_seen_message(&self, so: impl Fn(&[u8]) -> bool) -> bool {
         self.seen.iter().any(|event| matches!(event, Event::Message { bytes, .. } if so(bytes)))
