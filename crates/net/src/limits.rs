@@ -15,8 +15,8 @@ pub const REQUEST_BYTES: usize = 4 * KIB;
 /// Bytes of a response: a batch of blocks. It is also what a peer that never
 /// reads can make us hold, times the streams allowed below.
 pub const RESPONSE_BYTES: usize = 4 * MIB;
-/// Time for a request and its response together. Four mebibytes in ten seconds
-/// is the slowest link on which catching up makes sense.
+/// Time for a request and its response together. The largest block, or a step
+/// of a document, then needs a megabit a second.
 pub const REQUEST_TIME: Duration = Duration::from_secs(10);
 /// Requests of one kind that a peer may have waiting for our answer. Each is
 /// sequential, so a second one is either impatience or an attack.

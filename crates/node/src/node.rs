@@ -15,6 +15,7 @@ mod message_log;
 mod messages;
 mod outlines;
 mod pacing;
+mod portions;
 mod record_gossip;
 pub(crate) mod rejoining;
 mod sync;
@@ -548,7 +549,7 @@ impl Node {
             }
             NetEvent::Message { topic, author, bytes, id } => self.on_message((topic, author), &bytes.into(), id)?,
             NetEvent::Request { peer, id, bytes } => {
-                if let Err(error) = self.sync.answer(id, &bytes) {
+                if let Err(error) = self.sync.answer(peer, id, &bytes) {
                     self.peers.report(peer, "request", &error);
                 }
             }

@@ -42,14 +42,18 @@ impl Request {
 pub(crate) struct Answer(Vec<(ByteString, ByteString)>);
 
 impl Answer {
-    /// As many blocks of a ledger from a height on as there is room for, and the height after them.
-    pub(crate) fn of(view: &View<'_>, from: Height) -> Result<(Self, Option<Height>), plenary_store::Error> {
+    /// As many blocks of a ledger from a height on as `bytes_max` has room for, and the height after them.
+    pub(crate) fn of(
+        view: &View<'_>,
+        from: Height,
+        bytes_max: usize,
+    ) -> Result<(Self, Option<Height>), plenary_store::Error> {
         let mut answer = Self::default();
         let mut next = Some(from.max(Height::GENESIS.next().unwrap_or_default()));
         while let Some(height) = next {
             let (Some(block), Some(certificate)) = (view.block(height)?, view.certificate(height)?) else { break };
             let Ok(block) = block.encode() else { break };
-            if !answer.push(block, certificate) {
+            if !answer.push(block, certificate, bytes_max) {
                 break;
             }
             next = height.next();
@@ -57,10 +61,11 @@ impl Answer {
         Ok((answer, next))
     }
 
-    /// Adds a block if there is room for it; whether there was.
-    pub(crate) fn push(&mut self, block: Vec<u8>, certificate: Vec<u8>) -> bool {
+    /// Adds a block if it is the first, or if `bytes_max` has room for it; whether it did.
+    pub(crate) fn push(&mut self, block: Vec<u8>, certificate: Vec<u8>, bytes_max: usize) -> bool {
+        let bytes_max = if self.0.is_empty() { ANSWER_BYTES_MAX } else { bytes_max.min(ANSWER_BYTES_MAX) };
         let pair = (ByteString(block), ByteString(certificate));
-        let fits = self.size().saturating_add(size(&pair)) <= ANSWER_BYTES_MAX && self.0.len() < ANSWER_BLOCKS_MAX;
+        let fits = self.size().saturating_add(size(&pair)) <= bytes_max && self.0.len() < ANSWER_BLOCKS_MAX;
         if fits {
             self.0.push(pair);
         }
@@ -95,15 +100,14 @@ mod tests {
 
     #[test]
     fn an_answer_is_bounded() {
-        let mut answer = Answer::default();
-        let mut count = 0;
-        while answer.push(vec![0; 1_048_576], vec![0; 1_000]) {
-            count += 1;
+        for (bytes_max, blocks) in [(usize::MAX, 3), (3_000_000, 2), (1_048_576, 1)] {
+            let mut answer = Answer::default();
+            while answer.push(vec![0; 1_048_576], vec![0; 1_000], bytes_max) {}
+            assert_eq!(answer.0.len(), blocks);
+            assert!(answer.encode().unwrap().len() <= ANSWER_BYTES_MAX);
         }
-        assert_eq!(count, 3);
-        assert!(answer.encode().unwrap().len() <= ANSWER_BYTES_MAX);
         let mut small = Answer::default();
-        while small.push(vec![0; 10], vec![0; 10]) {}
+        while small.push(vec![0; 10], vec![0; 10], ANSWER_BYTES_MAX) {}
         assert_eq!(small.0.len(), ANSWER_BLOCKS_MAX);
     }
 

@@ -13,6 +13,7 @@ use crate::{
     node::{
         answers::{Answers, Next},
         block_messages::{Answer, Request},
+        portions::Portions,
     },
     shared::Shared,
 };
@@ -29,6 +30,7 @@ pub(crate) struct BlockSync {
     net: Handle,
     /// Where others are answered.
     runtime: runtime::Handle,
+    portions: Arc<Portions>,
     connected: BTreeSet<PeerName>,
     search: PeerSearch,
     /// The request under way.
@@ -43,6 +45,7 @@ impl BlockSync {
             shared,
             net,
             runtime,
+            portions: Arc::default(),
             connected: BTreeSet::new(),
             search: PeerSearch::default(),
             asked: None,
@@ -104,13 +107,13 @@ impl BlockSync {
     }
 
     /// Has a request for blocks answered beside the loop, since no vote shall wait while they are read.
-    pub(crate) fn answer(&self, id: RequestId, bytes: &[u8]) -> Result<(), CodecError> {
+    pub(crate) fn answer(&self, peer: PeerName, id: RequestId, bytes: &[u8]) -> Result<(), CodecError> {
         let request = Request::decode(bytes)?;
         // A peer that connects anew may ask again while its last request is still worked on.
         let Ok(turn) = ANSWERING.try_acquire() else { return Ok(()) };
-        let (shared, net) = (Arc::clone(&self.shared), self.net.clone());
+        let (shared, net, portions) = (Arc::clone(&self.shared), self.net.clone(), Arc::clone(&self.portions));
         self.runtime.spawn_blocking(move || {
-            respond(&shared, &net, request, id);
+            respond(&net, id, &read(&shared, &portions, peer, request));
             drop(turn);
         });
         Ok(())
@@ -182,16 +185,24 @@ impl BlockSync {
     }
 }
 
-fn respond(shared: &Shared, net: &Handle, request: Request, id: RequestId) {
-    let answer = shared.store.view().and_then(|view| Answer::of(&view, request.from));
-    let answer = match answer {
-        Ok((answer, _)) => answer,
+/// The blocks that `peer` gets for its request.
+fn read(shared: &Shared, portions: &Portions, peer: PeerName, Request { from }: Request) -> Answer {
+    let now = clock::now();
+    let bytes_max = portions.bytes_max(peer, from, now);
+    match shared.store.view().and_then(|view| Answer::of(&view, from, bytes_max)) {
+        Ok((answer, after)) => {
+            portions.sent(peer, (after.unwrap_or(Height::LAST), bytes_max), now);
+            answer
+        }
         Err(error) => {
             // The other node gets the block elsewhere; that is no reason to stop.
-            error!(%error, height = %request.from, "a block cannot be read: run plenary verify home");
+            error!(%error, height = %from, "a block cannot be read: run plenary verify home");
             Answer::default()
         }
-    };
+    }
+}
+
+fn respond(net: &Handle, id: RequestId, answer: &Answer) {
     match answer.encode() {
         Ok(bytes) => {
             if let Err(error) = net.respond(id, bytes) {

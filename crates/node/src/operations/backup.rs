@@ -407,7 +407,7 @@ pub(super) fn write_log(store: &Store, begins: Option<&Answer>, out: &mut dyn Wr
     };
     let mut next = Height::GENESIS.next();
     while let Some(from) = next.filter(|from| *from <= view.head().height) {
-        let (answer, after) = Answer::of(&view, from)?;
+        let (answer, after) = Answer::of(&view, from, ANSWER_BYTES_MAX)?;
         if after == Some(from) {
             return Err(plenary_store::Error::Unsound("a block cannot be encoded").into());
         }

@@ -22,7 +22,7 @@ use crate::{
     config::Config,
     error::NodeError,
     home::{Home, Keys, journal::JournalFile},
-    node::block_messages::Answer,
+    node::block_messages::{ANSWER_BYTES_MAX, Answer},
     opening::rebuild::{Listener, rebuild},
     operations::backup::{Backup, BackupError, write_log},
     validators::Schedule,
@@ -122,7 +122,7 @@ impl Remains {
         let encoded = block.encode().and_then(|block| Ok((block, certificate.encode()?)));
         let (block, certificate) = encoded.map_err(|error| BackupError::Refused(error.to_string()))?;
         let mut begins = Answer::default();
-        begins.push(block, certificate);
+        begins.push(block, certificate, ANSWER_BYTES_MAX);
         Ok(begins)
     }
 
