@@ -1,7 +1,7 @@
 //! The one task that owns the swarm: commands in, events out.
 
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::{BTreeMap, BTreeSet, VecDeque},
     sync::{Arc, atomic::Ordering},
 };
 
@@ -59,6 +59,8 @@ pub(crate) struct Driver {
     counters: Arc<Counters>,
     members: Members,
     connections: Connections,
+    /// Peers whose last connection seemed to be of another protocol.
+    doubted: BTreeSet<PeerName>,
     links: Links,
     dials: DialSchedule,
     published: PerTopic<Bucket>,
@@ -97,6 +99,7 @@ impl Driver {
             counters,
             members: Members::new(own),
             connections: Connections::default(),
+            doubted: BTreeSet::new(),
             links: Links::new(own),
             dials: DialSchedule::new(own),
             published,
@@ -115,6 +118,7 @@ impl Driver {
         let allowed = &mut self.swarm.behaviour_mut().allowed;
         for peer in change.left {
             allowed.disallow_peer(peer.id());
+            self.doubted.remove(&peer);
         }
         for peer in change.joined {
             allowed.allow_peer(peer.id());
@@ -372,8 +376,6 @@ impl Driver {
         } else if self.connections.is_stale(peer, Instant::now()) {
             tracing::debug!(%peer, "connects again, closing its old connection");
             self.disconnect(peer);
-        } else {
-            self.connections.crossed(peer);
         }
     }
 
@@ -407,6 +409,7 @@ impl Driver {
                 let peer = PeerName::from_id(peer_id);
                 if self.connections.join(peer, topic) {
                     self.dials.joined(peer);
+                    self.doubted.remove(&peer);
                     self.tell(Event::Connected { peer });
                     // A program without this protocol leaves the question alone.
                     self.swarm.behaviour_mut().statements.send_request(&peer_id, Ok(Vec::new()));
@@ -415,7 +418,8 @@ impl Driver {
             gossipsub::Event::Unsubscribed { peer_id, .. } => self.disconnect(PeerName::from_id(peer_id)),
             gossipsub::Event::GossipsubNotSupported { peer_id } => {
                 let peer = PeerName::from_id(peer_id);
-                if self.connections.mark_incompatible(peer) {
+                // A peer that hangs up at once looks the same, as it does when calls cross; so once is not enough.
+                if self.connections.mark_incompatible(peer) && !self.doubted.insert(peer) {
                     self.tell(Event::Incompatible { peer });
                 }
                 self.disconnect(peer);

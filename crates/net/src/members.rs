@@ -195,12 +195,6 @@ impl Connections {
             .is_some_and(|connection| limits::STALE_CONNECTION_AGE <= now.saturating_duration_since(connection.since))
     }
 
-    /// A second connection with `peer` was refused, as the peer may have refused the first. To gossipsub that looks
-    /// like a peer that speaks something else, so nothing is said of this one.
-    pub(crate) fn crossed(&mut self, peer: PeerName) {
-        self.mark_incompatible(peer);
-    }
-
     /// Whether nothing was said yet about `peer` speaking something else.
     pub(crate) fn mark_incompatible(&mut self, peer: PeerName) -> bool {
         self.0.get_mut(&peer).is_some_and(|connection| !std::mem::replace(&mut connection.reported, true))
