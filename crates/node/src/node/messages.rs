@@ -148,7 +148,7 @@ impl Node {
             // What is proposed again has the time of when it was proposed first.
             Message::Proposal(Proposal { head, block }) if head.valid_round.is_none() && self.tells_time(block) => {
                 let clock = ClockReading { said: block.header.time, at: now, came: Instant::now() };
-                self.shared.status.update(|status| status.peer(author).clock = Some(clock));
+                self.shared.status.update(|status| status.peer(author).read_clock(clock));
             }
             Message::Proposal(_)
             | Message::Bundle(_)

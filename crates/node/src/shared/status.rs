@@ -29,6 +29,8 @@ pub(crate) struct PeerStatus {
     pub(crate) voted: Option<Moment>,
     /// What its clock said last, in a heartbeat or a block that it proposed.
     pub(crate) clock: Option<ClockReading>,
+    /// When the first reading came that has ended a silence since.
+    pub(crate) resumed: Option<Instant>,
     /// What its program said of itself when it last connected.
     pub(crate) program: Option<Statement>,
     /// When its loop last spoke, and whether it then voted; none of a program whose loop says nothing.
@@ -38,7 +40,19 @@ pub(crate) struct PeerStatus {
 /// A loop speaks every second; one that has not for so long stands still.
 const SILENT_FOR: Duration = Duration::from_secs(4);
 
+/// Until then after a silence, what comes may have waited for a line or for this node.
+const LATE_FOR: Duration = Duration::from_secs(2);
+
 impl PeerStatus {
+    /// Takes note of what its clock has said, unless that may be old: this machine's clock would seem to be ahead.
+    pub(crate) fn read_clock(&mut self, reading: ClockReading) {
+        let since = |before| reading.came.saturating_duration_since(before);
+        let was_silent = self.clock.is_some_and(|last| SILENT_FOR <= since(last.came));
+        if !was_silent || LATE_FOR <= since(*self.resumed.get_or_insert(reading.came)) {
+            (self.clock, self.resumed) = (Some(reading), None);
+        }
+    }
+
     /// Whether it is connected, and not frozen.
     pub(crate) fn is_reachable(&self) -> bool {
         self.since.is_some() && self.heartbeat.is_none_or(|(came, _)| came.elapsed() < SILENT_FOR)
@@ -181,7 +195,7 @@ impl StatusCell {
             let (peer, came) = (status.peer(peer), Instant::now());
             if let Some(heartbeat) = statement.as_ref().and_then(|statement| statement.heartbeat) {
                 peer.heartbeat = Some((came, heartbeat.votes));
-                peer.clock = Some(ClockReading { said: heartbeat.clock.0, at: now, came });
+                peer.read_clock(ClockReading { said: heartbeat.clock.0, at: now, came });
             }
             peer.program = statement;
         });
@@ -248,6 +262,20 @@ mod tests {
         assert!(cell.get().peers[&peer].program.is_some(), "a node that is away for a moment has said it");
         cell.connected(peer, now);
         assert_eq!(cell.get().peers[&peer].program, None);
+    }
+
+    #[test]
+    fn heartbeats_that_were_held_up_say_nothing_of_the_clock() {
+        let peer = plenary_net::Identity::from_secret([1; 32]).unwrap().peer_name();
+        let (start, mut status) = (Instant::now(), Status::default());
+        //   the second at which a heartbeat comes, the one that it tells, by how many this clock is then ahead
+        for (at, said, ahead) in [(0, 0, 0), (9, 1, 0), (9, 2, 0), (10, 10, 0), (11, 11, 0), (30, 20, 0), (32, 22, 10)]
+        {
+            let came = start + Duration::from_secs(at);
+            let [at, said] = [at, said].map(|second| Moment::from_ms(second * 1_000).unwrap());
+            status.peer(peer).read_clock(ClockReading { said, at, came });
+            assert_eq!(status.skew((at, came), 1), ahead * 1_000, "at {at}");
+        }
     }
 
     #[test]
