@@ -54,13 +54,14 @@ within plenary init --name operator-a --org operator-a --address 192.0.2.1:26701
 files "in use"
 within mkdir /var/lib/plenary/data
 says refetch plenary node refetch
+within mkdir /var/lib/plenary/data
 within sh -c 'echo precious >/etc/precious && ln -s /etc/precious /var/lib/plenary/lock.link'
 within chown --recursive plenary: /var/lib/plenary
 within mv /var/lib/plenary/lock.link /var/lib/plenary/lock
 says link plenary node refetch
 says "behind the link" cat /etc/precious
 within rm /var/lib/plenary/lock
-within mkdir /var/lib/plenary/data /srv/shelf
+within mkdir /srv/shelf
 within ln -s /srv/shelf /var/lib/plenary/documents
 within ln -s /etc/precious /srv/shelf/ab
 within chown --no-dereference plenary /srv/shelf/ab
