@@ -72,6 +72,17 @@ pub struct Keys {
     pub peer: SigningKey,
 }
 
+/// Keeps other processes out of a home, until it is dropped.
+#[derive(Debug)]
+pub struct HomeLock(File);
+
+impl Drop for HomeLock {
+    fn drop(&mut self) {
+        // To close the file is not enough: a program that another thread is just starting has it open as well.
+        drop(self.0.unlock());
+    }
+}
+
 /// The folder of one node.
 #[derive(Clone, Debug)]
 pub struct Home(PathBuf);
@@ -139,15 +150,15 @@ impl Home {
         Ok(free.f_bavail.saturating_mul(free.f_frsize))
     }
 
-    /// Keeps other processes out for as long as the file lives.
-    pub fn lock(&self) -> Result<File, HomeError> {
+    /// Keeps other processes out for as long as the lock lives.
+    pub fn lock(&self) -> Result<HomeLock, HomeError> {
         self.check_links()?;
         let path = self.0.join("lock");
         let io = |error| HomeError::Io { path: path.clone(), error };
         let file = File::create(&path).map_err(io)?;
         hand_over(&path).map_err(io)?;
         match file.try_lock() {
-            Ok(()) => Ok(file),
+            Ok(()) => Ok(HomeLock(file)),
             Err(TryLockError::WouldBlock) => Err(HomeError::Locked { home: self.0.clone() }),
             Err(TryLockError::Error(error)) => Err(io(error)),
         }
@@ -300,6 +311,7 @@ mod tests {
         let home = Home::new(folder.path());
         let held = home.lock().unwrap();
         assert!(matches!(home.lock(), Err(HomeError::Locked { .. })));
+        let _inherited = held.0.try_clone().unwrap();
         drop(held);
         assert!(home.lock().is_ok());
     }

@@ -5,7 +5,7 @@
 //! The home is read, and stays as it is; what comes out is a backup of another
 //! ledger, which begins where this one ends.
 
-use std::fs::{self, File};
+use std::fs;
 
 use plenary_consensus::{
     CommitCertificate, Round,
@@ -21,7 +21,7 @@ use plenary_store::Store;
 use crate::{
     config::Config,
     error::NodeError,
-    home::{Home, Keys, journal::JournalFile},
+    home::{Home, HomeLock, Keys, journal::JournalFile},
     node::block_messages::{ANSWER_BYTES_MAX, Answer},
     opening::rebuild::{Listener, rebuild},
     operations::backup::{Backup, BackupError, write_log},
@@ -32,7 +32,7 @@ use crate::{
 pub struct Remains {
     home: Home,
     /// Keeps a node from starting there meanwhile.
-    _alone: File,
+    _alone: HomeLock,
     store: Store,
     keys: Keys,
     last: Predecessor,

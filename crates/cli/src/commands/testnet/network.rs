@@ -19,7 +19,7 @@ use plenary_core::{Authority, Clock, Demand, Genesis, MemberKey, Moment, Name, V
 use plenary_node::{
     config::{self, Config, setting::SETTINGS},
     error::NodeError,
-    home::{Home, HomeError, journal::JournalFile, keyfile},
+    home::{Home, HomeError, HomeLock, journal::JournalFile, keyfile},
 };
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::time::sleep;
@@ -177,7 +177,7 @@ impl Testnet {
     }
 
     /// Keeps other demonstrations out of the folder until the file is dropped.
-    pub fn lock(&self) -> Result<File, Problem> {
+    pub fn lock(&self) -> Result<HomeLock, Problem> {
         Home::new(&self.home).lock().map_err(|error| match error {
             HomeError::Locked { home } => TestnetProblem::Playing { home }.into(),
             HomeError::Io { .. } | HomeError::Credential { .. } | HomeError::Link { .. } | HomeError::Key(_) => {

@@ -11,11 +11,11 @@
 //! lock                  keeps a second process out
 //! ```
 
-use std::{fs::File, io, path::Path};
+use std::{io, path::Path};
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{Checkpoint, Cosignature, CosignerKey, Genesis, KeyName, Moment};
-use plenary_node::home::{Home, keyfile};
+use plenary_node::home::{Home, HomeLock, keyfile};
 use plenary_verifier::checks::{self, TrustedGenesis};
 
 use crate::{
@@ -54,7 +54,7 @@ pub struct WitnessState {
     pub epochs: Epochs,
     /// The last head that it cosigned, with the lines of validators alone.
     pub last: Option<SignedHead>,
-    _lock: File,
+    _lock: HomeLock,
 }
 
 impl WitnessState {
