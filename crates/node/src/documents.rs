@@ -11,6 +11,7 @@ pub(crate) mod mentions;
 pub(crate) mod pending;
 pub(crate) mod quota;
 pub(crate) mod scrub;
+mod steps;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -5,14 +5,10 @@ use std::sync::{
     atomic::{AtomicU64, Ordering},
 };
 
-use plenary_cli::commands::testnet::network::VALIDATORS;
-use plenary_net::{Config, Event, Identity, Network as Net, Peer, PeerName};
+use plenary_net::Event;
 use tokio::task::JoinHandle;
 
-use crate::network::Network;
-
-/// The validator whose keys it has.
-pub(crate) const NAME: &str = "university-c";
+use crate::{network::Network, seat};
 
 /// The liar at work, until it is dropped.
 pub(crate) struct Liar {
@@ -22,19 +18,7 @@ pub(crate) struct Liar {
 
 impl Liar {
     pub(crate) fn begin(network: &Network) -> Self {
-        let secret = |name: &str| network.home(name).keys().unwrap().peer;
-        let peer = |name: &&str| Peer {
-            name: PeerName::of_key(&secret(name).verifying_key().to_bytes()).unwrap(),
-            address: Some(network.testnet().config(name).unwrap().net.listen),
-        };
-        let identity = Identity::from_secret(secret(NAME).to_bytes()).unwrap();
-        let config = Config {
-            ledger: network.ledger(),
-            listen: "127.0.0.1:0".parse().unwrap(),
-            peers: VALIDATORS.iter().filter(|name| **name != NAME).map(peer).collect(),
-            statement: Vec::new(),
-        };
-        let (handle, mut events) = Net::start(&identity, config).unwrap();
+        let (handle, mut events) = seat::take(network);
         let lies = Arc::new(AtomicU64::new(0));
         let count = Arc::clone(&lies);
         let mut documents = events.documents().unwrap();

@@ -16,6 +16,8 @@ mod liar;
 #[path = "../hostile/network.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]
 mod network;
+mod seat;
+mod slow_lines;
 
 use std::{fs, path::PathBuf};
 
@@ -207,9 +209,8 @@ async fn a_document_that_the_disk_has_damaged_is_copied_anew() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_peer_that_lies_about_a_document_is_not_believed() {
     let network = Network::start().await;
-    network.kill(liar::NAME);
     let liar = liar::Liar::begin(&network);
-    let honest: Vec<&str> = VALIDATORS.into_iter().filter(|name| *name != liar::NAME).collect();
+    let honest: Vec<&str> = VALIDATORS.into_iter().filter(|name| *name != seat::NAME).collect();
     let mut documents = Vec::new();
     for number in 0..6 {
         let text = bytes(number, 3 << 20);

@@ -16,10 +16,13 @@ use crate::{
     },
 };
 
-/// How long a node is not asked again for a document that it had wrong or sent too slowly.
+/// How long a node is not asked again for a document that it had wrong.
 const AVOIDED_MS: u64 = 5 * 60 * 1_000;
 
-/// The slowest speed at which a document is taken from one node.
+/// The same for one that came slowly: the node may be the only one that has it, and may be sending it to all.
+const SLOW_AVOIDED_MS: u64 = 10_000;
+
+/// The slowest speed at which a document is taken from one node without asking the others.
 const BYTES_PER_SECOND_MIN: u64 = 64 * 1_024;
 
 /// The time that a download may take beyond what that speed allows.
@@ -39,8 +42,10 @@ enum Downloaded {
     Whole,
     /// It was cut off, and can be gone on with.
     CutOff,
-    /// The node's bytes are wrong, or come too slowly.
-    Useless(&'static str),
+    /// It has had its time, and can be gone on with.
+    Slow,
+    /// The node's bytes are those of something else.
+    Wrong,
     /// There is no room for it here.
     NoRoom,
 }
@@ -88,7 +93,12 @@ impl Downloader {
                     }
                     // Where there is no room for one, there may be for a smaller one.
                     Downloaded::CutOff | Downloaded::NoRoom => {}
-                    Downloaded::Useless(why) => {
+                    Downloaded::Slow => {
+                        info!(document = %one.digest, %peer, "a document comes slowly; others are asked meanwhile");
+                        self.avoided.insert((peer, one.digest, one.bytes), clock::now().plus_ms(SLOW_AVOIDED_MS));
+                    }
+                    Downloaded::Wrong => {
+                        let why = "its bytes are those of something else";
                         warn!(document = %one.digest, %peer, why, "a node's copy of a document is of no use");
                         self.avoided.insert((peer, one.digest, one.bytes), clock::now().plus_ms(AVOIDED_MS));
                     }
@@ -123,7 +133,7 @@ impl Downloader {
         let end = clock::now().plus_ms(allowed.saturating_add(GRACE_MS));
         while arrival.bytes() < size {
             if end < clock::now() {
-                return Downloaded::Useless("it comes too slowly");
+                return Downloaded::Slow;
             }
             let request = DocumentRequest::Read { digest, from: arrival.bytes() };
             let Some(bytes) = self.exchange.ask(peer, &request).await.filter(|bytes| !bytes.is_empty()) else {
@@ -171,9 +181,7 @@ async fn written(mut arrival: Arrival, bytes: Vec<u8>) -> Result<Arrival, ShelfE
 
 fn refused(digest: &Digest, error: &ShelfError, is_of_one: bool) -> Downloaded {
     match error {
-        ShelfError::Differs { .. } | ShelfError::TooLong { .. } if is_of_one => {
-            Downloaded::Useless("its bytes are those of something else")
-        }
+        ShelfError::Differs { .. } | ShelfError::TooLong { .. } if is_of_one => Downloaded::Wrong,
         ShelfError::Differs { .. } | ShelfError::TooLong { .. } | ShelfError::Gap { .. } => Downloaded::CutOff,
         ShelfError::Full(_) | ShelfError::Io { .. } => {
             debug!(document = %digest, %error, "a document cannot be copied");

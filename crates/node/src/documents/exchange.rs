@@ -28,13 +28,13 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use crate::documents::{Documents, MENTIONS_MAX};
+use crate::{
+    clock,
+    documents::{Documents, MENTIONS_MAX, steps::Steps},
+};
 
 /// Documents that are asked for at once; a question about so many fits a request.
 pub(crate) const ASKED_MAX: usize = 100;
-
-/// Bytes of a document that are sent at once: a moment on a slow link, so that votes are not late.
-const STEP_BYTES: usize = 1 << 20;
 
 /// How long an answer is waited for that the network may have lost.
 const ANSWER_TIMEOUT: Duration = limits::REQUEST_TIME.saturating_add(Duration::from_secs(5));
@@ -80,11 +80,12 @@ pub(crate) struct DocumentExchange {
     view: Arc<dyn View>,
     office: Arc<Office>,
     pending: Mutex<Pending>,
+    steps: Steps,
 }
 
 impl DocumentExchange {
     pub(crate) fn new(net: Handle, documents: Arc<Documents>, view: Arc<dyn View>, office: Arc<Office>) -> Self {
-        Self { net, documents, view, office, pending: Mutex::default() }
+        Self { net, documents, view, office, pending: Mutex::default(), steps: Steps::default() }
     }
 
     /// Asks a node; none if it does not answer.
@@ -151,11 +152,11 @@ impl DocumentExchange {
                 digests.iter().take(ASKED_MAX).map(|digest| u8::from(has(digest))).collect()
             }
             DocumentRequest::Read { digest, from } if self.may_have(peer, digest) => {
-                let read = shelf.read(digest, *from, STEP_BYTES);
-                read.inspect_err(|error| warn!(%digest, %error, "a document cannot be read"))
-                    .ok()
-                    .flatten()
-                    .unwrap_or_default()
+                self.steps.take(peer, clock::now(), |bytes_max| {
+                    let read = shelf.read(digest, *from, bytes_max);
+                    let read = read.inspect_err(|error| warn!(%digest, %error, "a document cannot be read"));
+                    read.ok().flatten().unwrap_or_default()
+                })
             }
             DocumentRequest::Office(question) => {
                 let schedule = self.documents.shared.schedule();
