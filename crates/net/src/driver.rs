@@ -389,7 +389,8 @@ impl Driver {
             BehaviourEvent::Documents(event) => self.on_exchange(RequestKind::Documents, event),
             BehaviourEvent::Statements(event) => self.on_statement(event),
             BehaviourEvent::Ping(ping::Event { connection, result, .. }) => {
-                if result.is_err() {
+                // One that is late may wait on a full line; `silence` finds out who is dead.
+                if matches!(result, Err(ping::Failure::Unsupported)) {
                     self.swarm.close_connection(connection);
                 }
             }

@@ -27,6 +27,7 @@ mod members;
 mod multiplexer;
 mod network;
 mod redial;
+mod silence;
 mod topic;
 mod transport;
 

@@ -61,10 +61,13 @@ pub const STREAMS_NEGOTIATING: usize = 16;
 /// this the windows of the peer's own streams slow a flood, and no one else's.
 pub const CONNECTION_EVENTS: usize = 16;
 
-/// How often a connection is probed.
+/// How often a connection is probed, so that it is never silent.
 pub const PING_INTERVAL: Duration = Duration::from_secs(2);
-/// How long a probe may take: a busy machine is late, a dead one never answers.
+/// How long the answer is waited for before the next probe is sent.
 pub const PING_TIME: Duration = Duration::from_secs(4);
+/// How long nothing may come from a peer until it is taken for dead. One whose probes get no answer sends a further
+/// one every ten seconds.
+pub const SILENCE_TIME: Duration = Duration::from_secs(15);
 
 /// First wait before a peer is dialled again, doubled after each failure.
 pub const REDIAL_FIRST: Duration = Duration::from_millis(100);

@@ -57,7 +57,7 @@ impl Network {
     }
 }
 
-/// A connection stays open while its peer answers probes, also when idle.
+/// A connection stays open while its peer is heard, also when idle.
 fn swarm_config() -> swarm::Config {
     swarm::Config::with_tokio_executor()
         .with_idle_connection_timeout(Duration::from_secs(u64::MAX))

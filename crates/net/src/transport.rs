@@ -9,12 +9,13 @@ use libp2p::{
     noise, tcp,
 };
 
-use crate::{error::Error, identity::Identity, limits::HANDSHAKE_TIME, multiplexer::Yamux};
+use crate::{error::Error, identity::Identity, limits::HANDSHAKE_TIME, multiplexer::Yamux, silence::Watched};
 
 /// The only transport of a node. There is no name resolution in it.
 pub(crate) fn transport(identity: &Identity) -> Result<Boxed<(PeerId, StreamMuxerBox)>, Error> {
     let noise = noise::Config::new(identity.keypair()).map_err(|_| Error::Settings)?;
     Ok(tcp::tokio::Transport::new(tcp::Config::new().nodelay(true))
+        .map(|socket, _| Watched::new(socket))
         .upgrade(Version::V1)
         .authenticate(noise)
         .multiplex(Yamux)

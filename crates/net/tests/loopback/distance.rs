@@ -1,15 +1,15 @@
-//! Nodes that are continents apart.
+//! Nodes that are continents apart, or have a slow line between them, or a dead one.
 
 use std::{
     net::SocketAddr,
     sync::{
         Arc,
-        atomic::{AtomicUsize, Ordering},
+        atomic::{AtomicBool, AtomicUsize, Ordering},
     },
     time::Duration,
 };
 
-use plenary_net::{Event, Peer, limits::REDIAL_GREATER_NAME};
+use plenary_net::{Event, Peer, Topic, limits::REDIAL_GREATER_NAME};
 use tokio::{
     io::{AsyncReadExt as _, AsyncWriteExt as _},
     net::{
@@ -60,6 +60,65 @@ fn carry(mut from: OwnedReadHalf, mut to: OwnedWriteHalf) {
             }
         }
     });
+}
+
+/// Two connected nodes whose line carries 8 KiB a second each way, and nothing once it `is_cut`.
+async fn on_a_slow_line(seeds: [u8; 2], is_cut: Arc<AtomicBool>) -> [Node; 2] {
+    let mut nodes = [Node::start(seeds[0]).await, Node::start(seeds[1]).await];
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let called = Peer { name: nodes[1].name, address: Some(listener.local_addr().unwrap()) };
+    let peers = vec![nodes[0].peer_without_address(), called];
+    nodes.iter().rev().for_each(|node| node.handle.set_peers(peers.clone()).unwrap());
+    let address = nodes[1].address;
+    tokio::spawn(async move {
+        while let (Ok((caller, _)), Ok(called)) = (listener.accept().await, TcpStream::connect(address).await) {
+            let (caller, called) = (caller.into_split(), called.into_split());
+            tokio::spawn(trickle(caller.0, called.1, Arc::clone(&is_cut)));
+            tokio::spawn(trickle(called.0, caller.1, Arc::clone(&is_cut)));
+        }
+    });
+    for (node, other) in nodes.iter_mut().zip(peers.iter().rev()) {
+        node.until_connected(other.name).await;
+    }
+    nodes
+}
+
+async fn trickle(mut from: OwnedReadHalf, mut to: OwnedWriteHalf, is_cut: Arc<AtomicBool>) {
+    let mut bytes = [0; 1_024];
+    loop {
+        let count = from.read(&mut bytes).await.unwrap_or(0);
+        if is_cut.load(Ordering::Relaxed) {
+            // Not even the end of the connection gets through.
+            return std::future::pending().await;
+        }
+        sleep(Duration::from_millis(u64::try_from(count / 8).unwrap())).await;
+        if count == 0 || to.write_all(bytes.get(..count).unwrap()).await.is_err() {
+            return;
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_connection_is_kept_while_its_probes_wait_on_a_full_line() {
+    let [mut sender, mut receiver] = on_a_slow_line([113, 114], Arc::default()).await;
+    let messages = [1, 2, 3].map(|byte| vec![byte; 64 << 10]);
+    messages.iter().for_each(|message| sender.handle.publish(Topic::Records, message.clone()).unwrap());
+    for message in &messages {
+        receiver.until_message(Topic::Records, sender.name, message).await;
+    }
+    // An answer shows that the sender has not closed it either, with the messages on their way.
+    receiver.handle.publish(Topic::Records, b"all here".to_vec()).unwrap();
+    sender.until_message(Topic::Records, receiver.name, b"all here").await;
+    assert!(!sender.has_seen_event(&Event::Disconnected { peer: receiver.name }));
+}
+
+#[tokio::test]
+async fn a_line_that_is_cut_without_a_word_is_noticed_at_both_ends() {
+    let is_cut = Arc::new(AtomicBool::new(false));
+    let [mut one, mut other] = on_a_slow_line([115, 116], Arc::clone(&is_cut)).await;
+    is_cut.store(true, Ordering::Relaxed);
+    one.until_disconnected(other.name).await;
+    other.until_disconnected(one.name).await;
 }
 
 #[tokio::test]
