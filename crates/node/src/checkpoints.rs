@@ -128,11 +128,17 @@ impl Checkpoints {
         let is_needed = self.shared.schedule().upcoming.is_some()
             || self.cosignatures.closing().is_some()
             || !self.cosignatures.demand(here.epoch).witnesses.is_empty();
-        if is_needed || parent.is_some_and(|parent| begins_stretch(parent, &here)) {
+        if is_needed {
             return self.cosign(signer);
         }
-        self.uncosigned = Some(Uncosigned { since: clock::now() });
+        let is_chosen = parent.is_some_and(|parent| begins_stretch(parent, &here));
+        self.uncosigned = Some(Uncosigned { since: clock::now(), is_chosen });
         signer.note_head(here.log)
+    }
+
+    /// Cosigns the last head if it is one that all nodes cosign; to be asked before the next block is stored.
+    pub(crate) fn cosign_if_chosen(&mut self, signer: &mut Signer) -> Result<(), NodeError> {
+        if self.uncosigned.is_some_and(|head| head.is_chosen) { self.cosign(signer) } else { Ok(()) }
     }
 
     /// When the last head is to be cosigned while so many records are `waiting`, unless another block comes first.

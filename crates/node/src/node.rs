@@ -229,6 +229,10 @@ impl Node {
                 status.participation = Some((participation, clock::now()));
             }
         });
+        // Not before a proposal that is about to be made: one sync serves both.
+        if self.pacing.due().is_none() {
+            self.checkpoints.cosign_if_chosen(&mut self.signer)?;
+        }
         self.checkpoints.cosign_deferred(&mut self.signer)
     }
 
@@ -323,6 +327,7 @@ impl Node {
         if types.contains(&RecordType::DETERMINE.as_str()) {
             self.shared.determined.send_replace(block.header.height);
         }
+        self.checkpoints.cosign_if_chosen(&mut self.signer)?;
         self.signer.sync_guard()?;
         let (begun, parent) = (Instant::now(), self.shared.store.head());
         self.shared.store.commit(block, &bytes, &delta)?;

@@ -22,6 +22,8 @@ pub(super) fn begins_stretch(parent: Moment, head: &Head) -> bool {
 pub(super) struct Uncosigned {
     /// When its block was committed.
     pub(super) since: Moment,
+    /// Whether it begins a stretch.
+    pub(super) is_chosen: bool,
 }
 
 impl Uncosigned {
@@ -43,7 +45,7 @@ mod tests {
     #[test]
     fn a_head_waits_for_the_block_of_waiting_records_and_not_for_ever() {
         let at = |ms| Moment::default().plus_ms(ms);
-        let head = Uncosigned { since: at(1_000) };
+        let head = Uncosigned { since: at(1_000), is_chosen: false };
         let are_due = |waiting| [999, 1_000, 1_019, 1_020, 1_249, 1_250].map(|ms| head.is_due(waiting, at(ms)));
         assert_eq!(are_due(0), [true, false, false, true, true, true]);
         assert_eq!(are_due(1), [true, false, false, false, false, true]);
