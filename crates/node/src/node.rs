@@ -18,6 +18,7 @@ mod pacing;
 mod portions;
 mod record_gossip;
 pub(crate) mod rejoining;
+mod repeats;
 mod sync;
 mod timers;
 mod verification;
@@ -49,8 +50,9 @@ use self::{
     messages::Arrival,
     outlines::Outlines,
     pacing::Pacing,
-    record_gossip::{MESSAGE_BYTES_MAX, RecordGossip},
+    record_gossip::RecordGossip,
     rejoining::Rejoining,
+    repeats::Repeats,
     sync::BlockSync,
     timers::Timers,
     verification::Verifiers,
@@ -118,6 +120,7 @@ pub(crate) struct Node {
     executor: BlockExecutor,
     mempool: Mempool,
     gossip: RecordGossip,
+    repeats: Repeats,
     verifiers: Verifiers,
     /// Messages whose records are being verified, the oldest first.
     arrivals: VecDeque<Arrival>,
@@ -146,6 +149,7 @@ impl Node {
             rejoining,
             mempool: Mempool::default(),
             gossip: RecordGossip::new(net.clone()),
+            repeats: Repeats::default(),
             verifiers,
             arrivals: VecDeque::new(),
             outlines: Outlines::default(),
@@ -418,10 +422,19 @@ impl Node {
         }
         self.shared.note_agreement();
         self.peers.send_heartbeat(None);
-        // Blocks have passed these records by: the others may not have them.
-        self.gossip.remind(&self.mempool.reminders(self.replica.height(), MESSAGE_BYTES_MAX));
+        self.remind();
         self.sync.aim_at_others();
         Ok(())
+    }
+
+    /// Sends waiting records once more that the others may not have.
+    fn remind(&mut self) {
+        let (now, peers) = ((self.replica.height(), clock::now()), self.other_validators());
+        self.gossip.remind(&self.repeats.take_reminder(&self.mempool, now, peers));
+    }
+
+    fn other_validators(&self) -> usize {
+        self.shared.schedule().current.seats.len().saturating_sub(1)
     }
 
     /// Pauses this node before the disk is full, and lets it go on once there is room.
@@ -581,7 +594,8 @@ impl Node {
         }
         self.checkpoints.repeat();
         // Nor has it heard what was sent while nobody was there to hear it.
-        self.gossip.add(self.mempool.reminders(Height::LAST, MESSAGE_BYTES_MAX));
+        self.repeats.connected();
+        self.remind();
         self.sync.connected(peer);
         Ok(())
     }

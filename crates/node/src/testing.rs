@@ -1,9 +1,12 @@
 //! What the tests of several files share.
 
+use std::sync::Arc;
+
 use ed25519_dalek::SigningKey;
+use plenary_consensus::{Proposal, ProposalHead, Round, Signature};
 use plenary_core::{
-    Authority, Clock, Digest, Genesis, GenesisValidator, MemberKey, Moment, Name, Object, Record, Signer, ValidatorKey,
-    VerifiedRecord,
+    Authority, Block, BlockId, Clock, Digest, Genesis, GenesisValidator, Header, Height, MemberKey, Moment, Name,
+    Object, Record, Signer, TreeHead, ValidatorKey, VerifiedRecord,
 };
 use plenary_net::PeerName;
 use plenary_procedure::execute::Ledger;
@@ -21,6 +24,32 @@ pub(crate) fn record(who: &str, number: u64) -> VerifiedRecord {
         record_type: "test".into(),
     };
     record.sign([&secret(1)]).unwrap().verify().unwrap()
+}
+
+/// The height and the time of each `proposal`.
+pub(crate) const HEIGHT: Height = Height::new(5).unwrap();
+pub(crate) const NOW: Moment = Moment::from_ms(1_000).unwrap();
+
+/// A proposal of these records, which nobody has signed.
+pub(crate) fn proposal(records: &[VerifiedRecord]) -> Proposal {
+    let records: Vec<_> = records.iter().map(|record| record.file().bytes().to_vec()).collect();
+    let (author, tree) = (ValidatorKey::of(&secret(1)), TreeHead { size: 0, root: Digest::ZERO });
+    let header = Header {
+        version: Header::VERSION,
+        ledger: Digest::ZERO,
+        height: HEIGHT,
+        time: NOW,
+        proposer: author,
+        parent: BlockId::from_digest(Digest::ZERO),
+        epoch: 0,
+        policy: Digest::ZERO,
+        log: tree,
+        slots: tree,
+        records: Block::digest_of(&records),
+    };
+    let (block, signature) = (header.id(), Signature::from_bytes([0; 64]));
+    let head = ProposalHead { height: HEIGHT, round: Round::FIRST, valid_round: None, block, author, signature };
+    Proposal { head, block: Arc::new(Block { header, records }) }
 }
 
 pub(crate) fn peer(seed: u8) -> PeerName {

@@ -52,12 +52,17 @@ impl Node {
         if let Message::Vote(_) = message {
             self.shared.status.update(|status| status.voted = Some(clock::now()));
         }
-        if let Message::Proposal(proposal) = message
-            && self.net.is_linked()
-            && let Some(outline) = self.outlines.of(proposal)
-        {
-            self.gossip.flush(clock::now());
-            return self.send_over_link(None, outline.encode());
+        if let Message::Proposal(proposal) = message {
+            let (now, peers) = (clock::now(), self.other_validators());
+            if !self.repeats.take_proposal(proposal, now, peers) {
+                return;
+            }
+            if self.net.is_linked()
+                && let Some(outline) = self.outlines.of(proposal)
+            {
+                self.gossip.flush(now);
+                return self.send_over_link(None, outline.encode());
+            }
         }
         match wire::encode(message) {
             Ok(bytes) => publish(&self.net, Topic::Agreement, bytes),

@@ -159,36 +159,9 @@ impl Outline {
 #[cfg(test)]
 mod tests {
     use ed25519_dalek::SigningKey;
-    use plenary_consensus::{Round, Signature};
-    use plenary_core::{TreeHead, ValidatorKey, VerifiedRecord};
 
     use super::*;
-    use crate::testing::{peer, record};
-
-    const HEIGHT: Height = Height::new(5).unwrap();
-    const NOW: Moment = Moment::from_ms(1_000).unwrap();
-
-    fn proposal(records: &[VerifiedRecord]) -> Proposal {
-        let records: Vec<_> = records.iter().map(|record| record.file().bytes().to_vec()).collect();
-        let (author, tree) =
-            (ValidatorKey::of(&SigningKey::from_bytes(&[1; 32])), TreeHead { size: 0, root: Digest::ZERO });
-        let header = Header {
-            version: Header::VERSION,
-            ledger: Digest::ZERO,
-            height: HEIGHT,
-            time: NOW,
-            proposer: author,
-            parent: BlockId::from_digest(Digest::ZERO),
-            epoch: 0,
-            policy: Digest::ZERO,
-            log: tree,
-            slots: tree,
-            records: Block::digest_of(&records),
-        };
-        let (block, signature) = (header.id(), Signature::from_bytes([0; 64]));
-        let head = ProposalHead { height: HEIGHT, round: Round::FIRST, valid_round: None, block, author, signature };
-        Proposal { head, block: Arc::new(Block { header, records }) }
-    }
+    use crate::testing::{HEIGHT, NOW, peer, proposal, record};
 
     /// A node that has got the outline of `proposal` from the first peer.
     fn having(proposal: &Proposal) -> Outlines {
