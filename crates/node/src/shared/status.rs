@@ -212,6 +212,8 @@ impl StatusCell {
             let peer = status.peer(peer);
             peer.height = peer.height.max(height);
             peer.at = Some(now);
+            // A heartbeat needs an answer of this node, and so waits while its line is full; a message does not.
+            peer.heartbeat = peer.heartbeat.map(|(_, votes)| (Instant::now(), votes));
         });
     }
 
@@ -235,6 +237,17 @@ mod tests {
         tokio::time::advance(Duration::from_secs(1)).await;
         assert!(!frozen.is_reachable() && !frozen.votes());
         assert!(older.votes(), "a program without heartbeats is judged by its connection");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_node_whose_messages_come_is_not_missed_for_its_heartbeats() {
+        let (cell, peer, now) = (StatusCell::default(), crate::testing::peer(1), Moment::default());
+        cell.connected(peer, now);
+        cell.update(|status| status.peer(peer).heartbeat = Some((Instant::now(), false)));
+        tokio::time::advance(SILENT_FOR).await;
+        assert!(!cell.get().peers[&peer].is_reachable());
+        cell.heard_from(peer, None, now);
+        assert!(cell.get().peers[&peer].is_reachable() && !cell.get().peers[&peer].votes());
     }
 
     #[test]
