@@ -82,7 +82,7 @@ fn parse(text: &str) -> Result<EnvFilter, ParseError> {
         return EnvFilter::try_new(text);
     }
     let quiet = plenary_consensus::NOISY_LOG_TARGETS.iter().map(|target| format!("{target}=warn,"));
-    EnvFilter::try_new(quiet.fold("libp2p_gossipsub=error,".to_owned(), |all, one| all + &one) + text)
+    EnvFilter::try_new(quiet.fold("libp2p_gossipsub=error,yamux=error,".to_owned(), |all, one| all + &one) + text)
 }
 
 /// Whether standard error goes to systemd's journal.
@@ -121,9 +121,9 @@ mod tests {
     #[test]
     fn what_is_noisy_stays_quiet_unless_it_is_named() {
         let filter = parse("debug").unwrap().to_string();
-        assert!(filter.contains("libp2p_gossipsub=error") && filter.contains("debug"), "{filter}");
+        assert!(["libp2p_gossipsub=error", "yamux=error", "debug"].iter().all(|it| filter.contains(it)), "{filter}");
         let filter = parse("debug,libp2p_gossipsub=trace").unwrap().to_string();
-        assert!(filter.contains("libp2p_gossipsub=trace") && !filter.contains("=error"), "{filter}");
+        assert!(filter.contains("libp2p_gossipsub=trace") && !filter.contains("gossipsub=error"), "{filter}");
         assert!(parse("plenary=loud").is_err());
     }
 }

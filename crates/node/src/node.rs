@@ -560,7 +560,10 @@ impl Node {
                 self.shared.status.disconnected(peer);
             }
             NetEvent::Incompatible { peer } => {
-                warn!(%peer, "a node of the set speaks for another ledger or another version of the protocol");
+                let schedule = self.shared.schedule();
+                let seat = schedule.known.iter().find(|seat| seat.peer == peer);
+                let validator = seat.map(|seat| seat.validator.name.as_str());
+                warn!(%peer, validator, "a node of the set speaks for another ledger or version of the protocol");
             }
             NetEvent::Stated { peer, bytes } => {
                 self.shared.status.stated(peer, Statement::decode(&bytes), clock::now())
