@@ -209,6 +209,11 @@ impl Replica {
         }
     }
 
+    /// Whether a quorum has decided on `block`, which only waits to be executed.
+    pub fn has_certificate_for(&self, block: BlockId) -> bool {
+        self.state.certified.as_ref().is_some_and(|(_, certificate)| certificate.block == block)
+    }
+
     /// Whether this replica takes part in deciding the height, and if not, why.
     pub fn participation(&self) -> Participation {
         match &self.phase {

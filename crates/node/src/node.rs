@@ -283,7 +283,8 @@ impl Node {
                 self.inputs.push_back(Input::Built { height, round, block });
             }
             Effect::Execute(block) => {
-                let verdict = self.executor.judge(&block, &mut self.mempool)?;
+                let is_decided = self.replica.has_certificate_for(block.id());
+                let verdict = self.executor.judge(&block, is_decided, &mut self.mempool)?;
                 self.inputs.push_back(Input::Executed { block: block.id(), verdict });
             }
             Effect::Commit { block, certificate } => self.commit(&block, &certificate)?,

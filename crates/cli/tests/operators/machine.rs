@@ -44,6 +44,11 @@ impl Machine {
         self.network().join("nodes").join(name)
     }
 
+    /// What a node that `testnet` has started has written.
+    pub(crate) fn log(&self, name: &str) -> String {
+        fs::read_to_string(self.node(name).join("log")).unwrap()
+    }
+
     pub(crate) fn url(&self, name: &str) -> String {
         format!("http://{}", Config::read(&self.node(name)).unwrap().web.listen)
     }

@@ -113,6 +113,11 @@ fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
     let filled = Command::new("fallocate").args(["-l", &(2 * MARGIN).to_string()]).arg(&filler).status().unwrap();
     assert!(filled.success());
     machine.wait_for("regulator-b", "MiB are free on the disk; it takes part again once there is room");
+    (0..20).for_each(|number| machine.register(&format!("meanwhile-{number}"), ""));
     fs::remove_file(&filler).unwrap();
+    machine.until(&format!("organization show meanwhile-19 --node {}", machine.url("regulator-b")), "Example");
     machine.wait_for("regulator-b", "READY   regulator-b");
+    // It has heard of the last record long before it came to the blocks that could not have had it.
+    let log = machine.log("regulator-b");
+    assert!(log.contains("there is room on the disk again") && !log.contains("leaves out"), "{log}");
 }

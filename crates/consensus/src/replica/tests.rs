@@ -279,6 +279,7 @@ fn obligation_6_early_messages_are_used_when_their_height_begins() {
     bench.hear(Message::Vote(vote_for(3, 2, 0, Prevote, Some(second.id()))));
     let certificate = certificate_for(&set(4), 1, 0, first.id(), 1..4);
     bench.tell(Input::Certified { block: Arc::clone(&first), certificate });
+    assert_eq!([&first, &second].map(|block| bench.replica.has_certificate_for(block.id())), [true, false]);
     bench.execute(&first, Verdict::Accepted);
     let next = Arc::clone(bench.replica.tip.set());
     let effects = bench.tell(Input::Committed { height: height(1), next });

@@ -156,13 +156,21 @@ impl BlockExecutor {
     }
 
     /// Executes a block that was proposed, and judges whether it may be voted for.
-    pub(crate) fn judge(&mut self, block: &Block, mempool: &mut Mempool) -> Result<Verdict, NodeError> {
+    ///
+    /// One that `is_decided` needs no vote. Nor could a node that is behind tell what it leaves out: the records that
+    /// wait here may have come long after it.
+    pub(crate) fn judge(
+        &mut self,
+        block: &Block,
+        is_decided: bool,
+        mempool: &mut Mempool,
+    ) -> Result<Verdict, NodeError> {
         let _stage = self.shared.stages.enter(Stage::Execute);
         let Some(delta) = self.execute(block, mempool)? else { return Ok(Verdict::Refused) };
         // Validators that do not know editions of the rules would refuse it, and be left behind.
         let activates = Activations::subject().is_some_and(|subject| delta.states.contains_key(&subject));
         let is_early = activates && !self.shared.without(&self.shared.status.get(), |_| true).is_empty();
-        let leaves_out = is_early || self.leaves_out(block, &delta, mempool)?;
+        let leaves_out = !is_decided && (is_early || self.leaves_out(block, &delta, mempool)?);
         self.keep(block.id(), delta);
         Ok(if leaves_out { Verdict::LeavesOut } else { Verdict::Accepted })
     }
