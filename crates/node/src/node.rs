@@ -361,7 +361,7 @@ impl Node {
         self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
-        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
+        self.inputs.push_back(Input::Unreachable(self.peers.absent()));
         self.inputs.push_back(Input::Committed { height, next });
         self.offer_records()
     }
@@ -399,7 +399,7 @@ impl Node {
     fn on_wake(&mut self) -> Result<(), NodeError> {
         let now = clock::now();
         if self.timers.take_replica(now) {
-            self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
+            self.inputs.push_back(Input::Unreachable(self.peers.absent()));
             self.inputs.push_back(Input::Wake);
         }
         self.checkpoints.cosign_if_due(&mut self.signer, self.mempool.len(), now)?;
@@ -410,7 +410,7 @@ impl Node {
         self.shared.stages.count_rest(Stage::Agree);
         self.note_waiting();
         self.peers.update();
-        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
+        self.inputs.push_back(Input::Unreachable(self.peers.absent()));
         self.checkpoints.keep_house()?;
         if let Some((epoch, record)) = self.checkpoints.closing_record(&self.signer)? {
             // A refusal means that another validator was faster.
@@ -586,7 +586,7 @@ impl Node {
 
     fn on_connected(&mut self, peer: PeerName) -> Result<(), NodeError> {
         self.shared.status.connected(peer, clock::now());
-        self.inputs.push_back(Input::Unreachable(self.peers.unreachable()));
+        self.inputs.push_back(Input::Unreachable(self.peers.absent()));
         // Many connect at once, and one for each would be more than a connection has streams for.
         self.peers.send_heartbeat(Some(peer));
         // The newcomer may have missed the end of the last height.

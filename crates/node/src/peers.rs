@@ -16,6 +16,7 @@ use crate::{
     shared::{
         Shared,
         statement::{Heartbeat, Statement},
+        status::PeerStatus,
     },
 };
 
@@ -30,6 +31,8 @@ pub(crate) struct Peers {
     shared: Arc<Shared>,
     net: Handle,
     errors: PeerErrors,
+    /// The validators of whom no proposal was expected last.
+    absent: BTreeSet<ValidatorKey>,
     /// Whether the network has yet to be told which nodes belong to it.
     is_outdated: bool,
 }
@@ -37,7 +40,7 @@ pub(crate) struct Peers {
 impl Peers {
     /// The nodes that the network was started with.
     pub(crate) fn new(shared: Arc<Shared>, net: Handle) -> Self {
-        Self { shared, net, errors: PeerErrors::default(), is_outdated: false }
+        Self { shared, net, errors: PeerErrors::default(), absent: BTreeSet::new(), is_outdated: false }
     }
 
     /// Tells the network which nodes belong to it after the schedule has changed.
@@ -62,6 +65,7 @@ impl Peers {
         let status = self.shared.status.get();
         let heartbeat = Heartbeat {
             votes: self.shared.votes(&status),
+            abstains: self.shared.abstains(&status),
             clock: Text(clock::now()),
             pending: status.pending.map(Text),
         };
@@ -72,16 +76,26 @@ impl Peers {
     }
 
     /// The validators of whom no proposal is to be expected.
-    pub(crate) fn unreachable(&self) -> BTreeSet<ValidatorKey> {
+    ///
+    /// One that is only slow is not among them: without the waits at its turns it would fall behind ever further, and
+    /// could not step in when another fails.
+    pub(crate) fn absent(&mut self) -> BTreeSet<ValidatorKey> {
         let (status, schedule, lately) =
             (self.shared.status.get(), self.shared.schedule(), clock::now().minus_ms(HEARD_FOR_MS));
-        let is_heard = |peer| status.peers.get(peer).is_some_and(|seen| Some(lately) < seen.voted);
-        let gone = schedule
-            .current
-            .seats
-            .iter()
-            .filter(|seat| !self.shared.is_reachable(seat, &status) && !is_heard(&seat.peer));
-        gone.map(|seat| seat.validator.key).collect()
+        let absent = schedule.current.seats.iter().filter(|seat| {
+            let seen = status.peers.get(&seat.peer);
+            if self.shared.is_reachable(seat, &status) {
+                seen.is_some_and(PeerStatus::abstains)
+            } else {
+                seen.is_none_or(|seen| seen.voted <= Some(lately))
+            }
+        });
+        let absent: BTreeSet<ValidatorKey> = absent.map(|seat| seat.validator.key).collect();
+        for validator in absent.difference(&self.absent) {
+            debug!(validator = %self.shared.name_of(validator), "its proposals are not waited for");
+        }
+        self.absent.clone_from(&absent);
+        absent
     }
 
     /// Has a node of the set cut off that sent something invalid.

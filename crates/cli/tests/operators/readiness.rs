@@ -100,6 +100,21 @@ fn a_validator_that_does_not_vote_is_not_counted() {
 }
 
 #[test]
+fn a_validator_that_is_there_and_takes_no_part_is_not_waited_for() {
+    let machine = Machine::new();
+    machine.must("testnet up");
+    let mut node = machine.restart_under("env PLENARY_DISK_RESERVE_MIB=999999999");
+    machine.until(&format!("status --node {}", machine.url(ASKED)), "4 of 4 validators reachable");
+    machine.until(&format!("status --ready --home {}", machine.node(PATIENT).display()), "FAIL  disk");
+    machine.must(&format!("node log info,plenary_node::peers=debug --home {}", machine.node(ASKED).display()));
+    (0..8).for_each(|number| machine.register(&format!("meanwhile-{number}"), ""));
+    let log = machine.log(ASKED);
+    assert!(log.contains(&format!("its proposals are not waited for validator={PATIENT}")), "{log}");
+    machine.must("testnet down");
+    node.wait().unwrap();
+}
+
+#[test]
 fn a_frozen_validator_is_missed_and_records_wait_for_it() {
     let machine = Machine::new();
     machine.must("testnet up");

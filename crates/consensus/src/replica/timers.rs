@@ -62,7 +62,7 @@ impl Timers {
         self.unreachable = validators;
     }
 
-    /// Whether nothing is waited for in a round, since its proposer cannot be reached.
+    /// Whether nothing is waited for in a round, since no proposal is expected.
     ///
     /// That holds for as many rounds as validators may be faulty. Later ones take their whole time, so that a height
     /// ends however wrong this node is about the others.

@@ -81,12 +81,17 @@ impl Shared {
 
     /// Whether this node can.
     pub(crate) fn votes(&self, status: &Status) -> bool {
-        let takes_part =
-            matches!(status.participation, Some((Participation::Votes | Participation::ChecksDoubleSign, _)));
         let lag =
             status.behind.map_or(0, |(target, _)| target.as_u64().saturating_sub(self.store.head().height.as_u64()));
+        lag <= LAG_MAX && !self.abstains(status)
+    }
+
+    /// Whether something else keeps it from that than blocks that it lacks.
+    pub(crate) fn abstains(&self, status: &Status) -> bool {
+        let takes_part =
+            matches!(status.participation, Some((Participation::Votes | Participation::ChecksDoubleSign, _)));
         let has_rules = self.rules(status).is_none_or(|check| check.holds);
-        takes_part && lag <= LAG_MAX && status.disk_full.is_none() && has_rules && !self.has_wrong_clock(status)
+        !takes_part || status.disk_full.is_some() || !has_rules || self.has_wrong_clock(status)
     }
 
     pub(crate) fn has_wrong_clock(&self, status: &Status) -> bool {

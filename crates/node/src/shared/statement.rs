@@ -21,6 +21,9 @@ pub(crate) struct Statement {
 pub(crate) struct Heartbeat {
     /// Whether it would vote on the next block.
     pub(crate) votes: bool,
+    /// Whether it would not, even if it had all blocks; then it proposes none either that could be taken.
+    #[serde(default)]
+    pub(crate) abstains: bool,
     /// What its clock says.
     pub(crate) clock: Text<Moment>,
     /// The digest of its list of pending records, if it has any.

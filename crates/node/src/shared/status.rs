@@ -58,6 +58,11 @@ impl PeerStatus {
         self.since.is_some() && self.heartbeat.is_none_or(|(came, _)| came.elapsed() < SILENT_FOR)
     }
 
+    /// Whether it has said last that it takes no part.
+    pub(crate) fn abstains(&self) -> bool {
+        self.program.as_ref().and_then(|statement| statement.heartbeat).is_some_and(|heartbeat| heartbeat.abstains)
+    }
+
     /// Whether it can be counted on for the next block.
     pub(crate) fn votes(&self) -> bool {
         self.is_reachable() && self.heartbeat.is_none_or(|(_, votes)| votes)
