@@ -335,7 +335,12 @@ impl Node {
         self.checkpoints.cosign_if_chosen(&mut self.signer)?;
         self.signer.sync_guard()?;
         let (begun, parent) = (Instant::now(), self.shared.store.head());
-        self.shared.store.commit(block, &bytes, &delta)?;
+        let shares_sync = self.may_share_sync(&delta);
+        if shares_sync {
+            self.shared.store.commit_later(block, &bytes, &delta)?;
+        } else {
+            self.shared.store.commit(block, &bytes, &delta)?;
+        }
         self.shared.counters.committed(&types, begun.elapsed());
         let height = block.header.height;
         if !self.sync.is_catching_up() {
@@ -358,7 +363,11 @@ impl Node {
         self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
         self.sync.committed(height);
         self.follow_schedule(&delta)?;
-        self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
+        if shares_sync {
+            self.checkpoints.pass_over();
+        } else {
+            self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
+        }
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
         self.inputs.push_back(Input::Unreachable(self.peers.absent()));
@@ -366,12 +375,22 @@ impl Node {
         self.offer_records()
     }
 
+    /// Whether a block may reach the disk with a later one of the same answer.
+    ///
+    /// Most blocks of a ledger are small, so a node that fetches them all would wait for nothing but its disk. Whoever
+    /// can sign does wait: its journal has to keep step with its store. So do all while validators change.
+    fn may_share_sync(&self, delta: &Delta) -> bool {
+        let schedule = self.shared.schedule();
+        let can_sign = self.signer.has_journal() && schedule.current.seat(&self.signer.validator()).is_some();
+        let is_changing = schedule.upcoming.is_some() || schedule.unclosed.is_some() || concerns_validators(delta);
+        self.sync.has_more() && !can_sign && !is_changing
+    }
+
     /// Takes note of what a block changes about the validators, and of epochs that begin or end.
     fn follow_schedule(&mut self, delta: &Delta) -> Result<(), NodeError> {
-        let concerns = Validators::subject().is_some_and(|subject| delta.states.contains_key(&subject));
         let (next, upcoming) = (delta.head.height.next(), self.shared.schedule().upcoming.clone());
         let begins = upcoming.is_some_and(|upcoming| next.is_some_and(|next| upcoming.from <= next));
-        if !concerns && !begins {
+        if !concerns_validators(delta) && !begins {
             return Ok(());
         }
         let before = self.shared.seat();
@@ -603,4 +622,8 @@ impl Node {
         self.sync.connected(peer);
         Ok(())
     }
+}
+
+fn concerns_validators(delta: &Delta) -> bool {
+    Validators::subject().is_some_and(|subject| delta.states.contains_key(&subject))
 }

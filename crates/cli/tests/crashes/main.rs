@@ -24,6 +24,7 @@ use plenary_rpc::{
     answer::LedgerHead,
     client::{Client, ClientError},
 };
+use plenary_store::Store;
 use plenary_tests::random::Random;
 use tokio::{runtime::Runtime, time::sleep};
 
@@ -255,6 +256,42 @@ fn a_power_cut_takes_nothing_that_was_acknowledged() {
         settled(&network).await;
         load.check_all(&network.nodes[random.below(4)].client()).await;
         network.transcript().must_be_consistent(4, 200);
+    });
+}
+
+#[test]
+fn a_node_that_cannot_sign_yet_fetches_blocks_with_few_syncs() {
+    const BLOCKS: u64 = 150;
+    let (_alone, runtime) = alone();
+    runtime.block_on(async {
+        let (mut network, mut load) = Load::on_network().await;
+        let (shim, client) = (Shim::compile(network.folder(), None), network.nodes[0].client());
+        let disks = [1, 2].map(|number| network.folder().join(format!("disk-{number}")));
+        // Its journal tells of the first half of the blocks, so it can sign during the second.
+        until("many blocks", async || (BLOCKS <= height(&client).await).then_some(())).await;
+        network.nodes[3].kill();
+        let killed = height(&client).await;
+        until("more blocks", async || (killed + BLOCKS <= height(&client).await).then_some(())).await;
+        load.stop().await;
+        let mut last = 0;
+        for other in &network.nodes[..3] {
+            last = last.max(height(&other.client()).await);
+        }
+        let node = &mut network.nodes[3];
+
+        // With its journal, and without: the syncs of its store.
+        for (disk, syncs) in disks.iter().zip([BLOCKS / 2..last - BLOCKS / 2, 1..BLOCKS / 2]) {
+            fs::remove_dir_all(node.home.join("data")).unwrap();
+            node.disk = Some(Disk::begin(&node.home, disk));
+            node.start(Some(&shim));
+            until("all blocks", async || (last <= node.client().head().await.ok()?.height.0).then_some(())).await;
+            node.kill();
+            let seen = node.disk.take().unwrap().cut(&node.home, Cut::Nothing);
+            assert!(syncs.contains(&seen.syncs["wal"]), "{:?} for {last} blocks", seen.syncs);
+            let store = Store::open(&node.home.join("data")).unwrap();
+            assert!(last <= store.head().height.as_u64(), "the last block of an answer waits for no other");
+            fs::rename(node.home.join("journal"), node.home.join("aside")).ok();
+        }
     });
 }
 

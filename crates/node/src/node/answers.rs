@@ -58,6 +58,11 @@ impl<B> Answers<B> {
         self.current.is_none()
     }
 
+    /// Whether the answer that is being worked off has blocks left.
+    pub(super) fn has_more(&self) -> bool {
+        self.current.as_ref().is_some_and(|current| !current.rest.blocks.is_empty())
+    }
+
     /// Takes an answer that has come while `tip` is the last block here.
     pub(super) fn add(&mut self, peer: PeerName, blocks: impl Iterator<Item = (Height, B)>, tip: Height) {
         let sent = Sent { peer, blocks: blocks.collect() };

@@ -86,6 +86,11 @@ impl BlockSync {
         !self.answers.is_empty()
     }
 
+    /// Whether further blocks of that answer follow.
+    pub(crate) fn has_more(&self) -> bool {
+        self.answers.has_more()
+    }
+
     /// Takes note that this node has committed `height`.
     pub(crate) fn committed(&mut self, height: Height) {
         self.search.reached(height);
