@@ -91,10 +91,11 @@ impl Peers {
             }
         });
         let absent: BTreeSet<ValidatorKey> = absent.map(|seat| seat.validator.key).collect();
-        for validator in absent.difference(&self.absent) {
-            debug!(validator = %self.shared.name_of(validator), "its proposals are not waited for");
+        if absent != self.absent {
+            let validators = Vec::from_iter(absent.iter().map(|validator| self.shared.name_of(validator)));
+            debug!(?validators, "proposals are not waited for");
+            self.absent.clone_from(&absent);
         }
-        self.absent.clone_from(&absent);
         absent
     }
 

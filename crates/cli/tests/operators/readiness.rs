@@ -103,13 +103,15 @@ fn a_validator_that_does_not_vote_is_not_counted() {
 fn a_validator_that_is_there_and_takes_no_part_is_not_waited_for() {
     let machine = Machine::new();
     machine.must("testnet up");
+    let home = format!("--home {}", machine.node(ASKED).display());
+    machine.must(&format!("node log info,plenary_node::peers=debug {home}"));
     let mut node = machine.restart_under("env PLENARY_DISK_RESERVE_MIB=999999999");
-    machine.until(&format!("status --node {}", machine.url(ASKED)), "4 of 4 validators reachable");
-    machine.until(&format!("status --ready --home {}", machine.node(PATIENT).display()), "FAIL  disk");
-    machine.must(&format!("node log info,plenary_node::peers=debug --home {}", machine.node(ASKED).display()));
-    (0..8).for_each(|number| machine.register(&format!("meanwhile-{number}"), ""));
+    machine.until(&format!("status --ready {home}"), "reachable, and not voting: operator-a");
+    // After the first block at the latest, the node has told its replica.
+    ["one", "two"].into_iter().for_each(|id| machine.register(id, ""));
     let log = machine.log(ASKED);
-    assert!(log.contains(&format!("its proposals are not waited for validator={PATIENT}")), "{log}");
+    let last = log.lines().rfind(|line| line.contains("proposals are not waited for"));
+    assert!(last.is_some_and(|line| line.contains(PATIENT)), "{log}");
     machine.must("testnet down");
     node.wait().unwrap();
 }
