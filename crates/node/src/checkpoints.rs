@@ -136,11 +136,6 @@ impl Checkpoints {
         signer.note_head(here.log)
     }
 
-    /// Takes note of a block that was committed and is not on the disk yet: the journal must not tell of its head.
-    pub(crate) const fn pass_over(&mut self) {
-        self.uncosigned = None;
-    }
-
     /// Cosigns the last head if it is one that all nodes cosign; to be asked before the next block is stored.
     pub(crate) fn cosign_if_chosen(&mut self, signer: &mut Signer) -> Result<(), NodeError> {
         if self.uncosigned.is_some_and(|head| head.is_chosen) { self.cosign(signer) } else { Ok(()) }

@@ -363,9 +363,7 @@ impl Node {
         self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
         self.sync.committed(height);
         self.follow_schedule(&delta)?;
-        if shares_sync {
-            self.checkpoints.pass_over();
-        } else {
+        if !shares_sync {
             self.checkpoints.committed(&mut self.signer, (!self.sync.is_catching_up()).then_some(parent.time))?;
         }
         let after_next = height.next().and_then(Height::next).unwrap_or(Height::LAST);
@@ -378,7 +376,8 @@ impl Node {
     /// Whether a block may reach the disk with a later one of the same answer.
     ///
     /// Most blocks of a ledger are small, so a node that fetches them all would wait for nothing but its disk. Whoever
-    /// can sign does wait: its journal has to keep step with its store. So do all while validators change.
+    /// can sign does wait: its journal has to keep step with its store. So do all while validators change, since the
+    /// journal has to be in step from the block before a seat begins.
     fn may_share_sync(&self, delta: &Delta) -> bool {
         let schedule = self.shared.schedule();
         let can_sign = self.signer.has_journal() && schedule.current.seat(&self.signer.validator()).is_some();

@@ -9,12 +9,12 @@ use std::sync::Arc;
 use ed25519_dalek::SigningKey;
 use plenary_consensus::journal::Entry;
 use plenary_core::{Height, KeyName, Policy, Record, RecordFile, TreeHead, ValidatorKey, VerifiedRecord};
-use prometheus_client::metrics::histogram::Histogram;
 use tracing::{error, info};
 
 use crate::{
     error::NodeError,
     home::{Home, journal::JournalFile},
+    shared::Shared,
     validators::{EpochValidators, Schedule},
 };
 
@@ -50,12 +50,11 @@ pub(crate) struct EpochKeys {
 
 /// The keys and the journal of a node.
 pub(crate) struct Signer {
+    shared: Arc<Shared>,
     home: Home,
     validator: ValidatorKey,
-    /// A node without a seat has none, nor has one that has lost it.
+    /// A node that has lost it has none, nor has one whose store is behind it.
     journal: Option<JournalFile>,
-    /// How long the syncs of each journal take.
-    syncs: Histogram,
     /// The keys that it signs with when it has a seat, unless it only follows.
     keys: Option<SigningKeys>,
     /// Whether the other validators have yet to tell what this key has signed.
@@ -64,13 +63,14 @@ pub(crate) struct Signer {
 
 impl Signer {
     /// The signer of the node in `home`, as yet without journal and keys.
-    pub(crate) const fn new(home: Home, validator: ValidatorKey, syncs: Histogram) -> Self {
-        Self { home, validator, journal: None, syncs, keys: None, is_asking: false }
+    pub(crate) const fn new(shared: Arc<Shared>, home: Home, validator: ValidatorKey) -> Self {
+        Self { shared, home, validator, journal: None, keys: None, is_asking: false }
     }
 
     /// Takes up the journal, at the start or once it can be read; without keys, the node only follows.
     pub(crate) fn resume(&mut self, journal: Option<JournalFile>, keys: Option<SigningKeys>) {
-        (self.journal, self.keys) = (journal.map(|journal| journal.timed_by(self.syncs.clone())), keys);
+        let syncs = self.shared.counters.journal_syncs();
+        (self.journal, self.keys) = (journal.map(|journal| journal.timed_by(syncs)), keys);
     }
 
     /// The key that blocks are signed with.
@@ -98,21 +98,31 @@ impl Signer {
         self.is_asking = is_asking;
     }
 
+    /// The journal, once the store's last block is on the disk.
+    ///
+    /// Fetched blocks may have been left to a later sync, and nothing is signed on top of what a power cut can take.
+    fn journal(&mut self) -> Result<Option<&mut JournalFile>, NodeError> {
+        if self.journal.is_some() {
+            self.shared.store.sync_blocks()?;
+        }
+        Ok(self.journal.as_mut())
+    }
+
     /// Appends an entry of the replica to the journal; it counts once `sync` has returned.
     pub(crate) fn append(&mut self, height: Height, entry: &Entry) -> Result<(), NodeError> {
-        Ok(self.journal.as_mut().map_or(Ok(()), |journal| journal.append(height, entry))?)
+        Ok(self.journal()?.map_or(Ok(()), |journal| journal.append(height, entry))?)
     }
 
     /// Waits until all entries are on the disk.
     pub(crate) fn sync(&mut self) -> Result<(), NodeError> {
-        Ok(self.journal.as_mut().map_or(Ok(()), JournalFile::sync)?)
+        Ok(self.journal()?.map_or(Ok(()), JournalFile::sync)?)
     }
 
     /// Writes down that a head may be cosigned from now on; it counts once `sync` or `sync_guard` has returned.
     ///
     /// A validator that only observes for a while takes note, too, so that its journal stays of use.
     pub(crate) fn note_head(&mut self, head: TreeHead) -> Result<(), NodeError> {
-        Ok(self.journal.as_mut().map_or(Ok(()), |journal| journal.note(head))?)
+        Ok(self.journal()?.map_or(Ok(()), |journal| journal.note(head))?)
     }
 
     /// Waits until the last head that was noted is on the disk: before it is cosigned, and before the next block is stored.

@@ -279,7 +279,7 @@ fn start_loop(
     let (keys, later) = if signs { (Some(keys), None) } else { (None, Some(keys)) };
     let later = later.filter(|_| !matches!(trouble, Some(Trouble::Observes)));
     let rejoining = lead.map(|lead| Rejoining { home: home.clone(), validator, keys: later, lead });
-    let mut signer = Signer::new(home, validator, shared.counters.journal_syncs());
+    let mut signer = Signer::new(Arc::clone(shared), home, validator);
     signer.resume(file, keys);
     let (shared, beside) = (Arc::clone(shared), runtime::Handle::current());
     let runtime = runtime::Builder::new_current_thread().enable_time().build().map_err(|_| NodeError::Ended)?;

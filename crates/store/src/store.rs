@@ -28,7 +28,7 @@ use crate::{
 pub struct Store {
     database: Arc<Database>,
     ledger: Ledger,
-    /// What the last commit led to; it moves once the block is on the disk.
+    /// What the last commit led to; it moves once the block is written, and synced unless that is left for later.
     head: RwLock<Tip>,
     cache: Cache,
     /// Held while something is written: a block must extend the head that it was checked against.
@@ -40,6 +40,15 @@ struct Tip {
     head: Head,
     /// Whether the next block is being written, so that the database may be ahead of `head`.
     is_moving: bool,
+    /// Whether the block of `head` is on the disk.
+    is_synced: bool,
+}
+
+impl Tip {
+    /// Where a store is that was just founded or opened; what RocksDB recovers, it syncs.
+    const fn found(head: Head) -> Self {
+        Self { head, is_moving: false, is_synced: true }
+    }
 }
 
 impl Store {
@@ -53,7 +62,7 @@ impl Store {
         Ok(Self {
             database: Arc::new(database),
             ledger: ledger.clone(),
-            head: RwLock::new(Tip { head: genesis.head, is_moving: false }),
+            head: RwLock::new(Tip::found(genesis.head)),
             cache: Cache::new(genesis.head.block),
             writer: Mutex::new(()),
         })
@@ -70,7 +79,7 @@ impl Store {
         Ok(Self {
             database: Arc::new(database),
             ledger,
-            head: RwLock::new(Tip { head, is_moving: false }),
+            head: RwLock::new(Tip::found(head)),
             cache: Cache::new(head.block),
             writer: Mutex::new(()),
         })
@@ -115,7 +124,7 @@ impl Store {
         &self.ledger
     }
 
-    /// What the ledger is after the last block that is on the disk.
+    /// What the ledger is after the last block that was committed.
     pub fn head(&self) -> Head {
         self.head.read().unwrap_or_else(PoisonError::into_inner).head
     }
@@ -124,7 +133,7 @@ impl Store {
     pub fn view(&self) -> Result<View<'_>, Error> {
         // No block begins to be written while this is held.
         let tip = self.head.read().unwrap_or_else(PoisonError::into_inner);
-        let (reader, Tip { head, is_moving }) = (self.database.reader()?, *tip);
+        let (reader, Tip { head, is_moving, .. }) = (self.database.reader()?, *tip);
         drop(tip);
         Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.cache))
     }
@@ -148,7 +157,7 @@ impl Store {
         self.extend(block, certificate, delta, Durability::Synced)
     }
 
-    /// Writes a block that can be had again: it is on the disk once `sync` has returned, and not before all earlier ones.
+    /// Writes a block that can be had again: it is on the disk after the next sync, and not before all earlier ones.
     pub fn commit_later(&self, block: &Block, certificate: &[u8], delta: &Delta) -> Result<(), Error> {
         self.extend(block, certificate, delta, Durability::Later)
     }
@@ -156,6 +165,18 @@ impl Store {
     /// Waits until all that was written is on the disk.
     pub fn sync(&self) -> Result<(), Error> {
         self.database.sync()
+    }
+
+    /// Waits until all blocks are on the disk; that takes no time unless one was left for later.
+    pub fn sync_blocks(&self) -> Result<(), Error> {
+        if self.head.read().unwrap_or_else(PoisonError::into_inner).is_synced {
+            return Ok(());
+        }
+        let writer = self.writer();
+        self.database.sync()?;
+        self.head.write().unwrap_or_else(PoisonError::into_inner).is_synced = true;
+        drop(writer);
+        Ok(())
     }
 
     fn extend(&self, block: &Block, certificate: &[u8], delta: &Delta, durability: Durability) -> Result<(), Error> {
@@ -166,7 +187,8 @@ impl Store {
         self.head.write().unwrap_or_else(PoisonError::into_inner).is_moving = true;
         self.database.write(&changes, durability)?;
         self.cache.advance(delta);
-        *self.head.write().unwrap_or_else(PoisonError::into_inner) = Tip { head: delta.head, is_moving: false };
+        let tip = Tip { head: delta.head, is_moving: false, is_synced: matches!(durability, Durability::Synced) };
+        *self.head.write().unwrap_or_else(PoisonError::into_inner) = tip;
         drop(writer);
         Ok(())
     }

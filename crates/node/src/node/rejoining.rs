@@ -39,8 +39,6 @@ impl Rejoining {
         if !self.lead.is_made_up(&shared.store.head()) {
             return Ok(None);
         }
-        // The last blocks may have been left to a later sync, and nothing is signed on top of what a power cut can take.
-        shared.store.sync()?;
         match read_journal(&self.home, self.validator, (&shared.store, &shared.schedule()))? {
             Ok(opened) => Ok(Some(Ok(opened))),
             Err(Unusable::Lost(loss)) => Ok(Some(Err(loss))),
