@@ -1,5 +1,5 @@
 //! What the tests of all crates share: a ledger in memory and a node that shows it, a peer that keeps no limit, a
-//! browser, other people's programs, and the simulator.
+//! disk that loses its power, a browser, other people's programs, and the simulator.
 #![allow(
     clippy::arithmetic_side_effects,
     clippy::expect_used,
@@ -9,6 +9,7 @@
 )]
 
 pub mod chromium;
+pub mod disk;
 pub mod documents;
 pub mod group;
 pub mod hands;

@@ -7,7 +7,6 @@
     reason = "a failing test may panic"
 )]
 
-mod disk;
 mod load;
 mod network;
 mod reader;
@@ -25,11 +24,13 @@ use plenary_rpc::{
     client::{Client, ClientError},
 };
 use plenary_store::Store;
-use plenary_tests::random::Random;
+use plenary_tests::{
+    disk::{Cut, Disk, Lie, Shim},
+    random::Random,
+};
 use tokio::{runtime::Runtime, time::sleep};
 
 use crate::{
-    disk::{Cut, Disk, Lie, Shim},
     load::Load,
     network::{Network, until, within},
     reader::Subscriber,
@@ -292,6 +293,32 @@ fn a_node_that_cannot_sign_yet_fetches_blocks_with_few_syncs() {
             assert!(last <= store.head().height.as_u64(), "the last block of an answer waits for no other");
             fs::rename(node.home.join("journal"), node.home.join("aside")).ok();
         }
+    });
+}
+
+#[test]
+fn a_journal_is_not_written_on_top_of_blocks_that_a_power_cut_can_take() {
+    let (_alone, runtime) = alone();
+    runtime.block_on(async {
+        let (mut network, mut load) = Load::on_network().await;
+        let (shim, disk) = (Shim::compile(network.folder(), None), network.folder().join("disk"));
+        load.more(20).await;
+        // A head is in the journal before the next block is stored.
+        let noted = height(&network.nodes[3].client()).await - 1;
+        network.nodes[3].kill();
+        // So that it comes to where its journal is in the middle of an answer.
+        load.more(40).await;
+        load.stop().await;
+
+        let node = &mut network.nodes[3];
+        fs::remove_dir_all(node.home.join("data")).unwrap();
+        node.disk = Some(Disk::begin(&node.home, &disk).failing_after(1, "/journal"));
+        node.start(Some(&shim));
+        until("the journal is synced", async || node.disk.as_ref()?.has_failed().then_some(())).await;
+        node.kill();
+        node.disk.take().unwrap().cut(&node.home, Cut::Nothing);
+        let stored = Store::open(&node.home.join("data")).unwrap().head().height.as_u64();
+        assert!(0 < noted && noted <= stored, "the journal tells of block {noted}, and the store has {stored}");
     });
 }
 

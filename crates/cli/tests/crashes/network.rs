@@ -18,14 +18,14 @@ use plenary_core::{
 };
 use plenary_node::clock;
 use plenary_rpc::client::Client;
-use plenary_tests::ports::free;
+use plenary_tests::{
+    disk::{Cut, Disk, Seen, Shim},
+    ports::free,
+};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
-use crate::{
-    disk::{Cut, Disk, Seen, Shim},
-    transcript::Transcript,
-};
+use crate::transcript::Transcript;
 
 /// How long anything may take that has no limit of its own.
 const PATIENCE: Duration = Duration::from_secs(60);

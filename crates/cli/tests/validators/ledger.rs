@@ -127,9 +127,13 @@ impl Ledger {
 
     /// Starts a command that goes on until it is killed, under a name; its words go to a log.
     pub(crate) fn start(&mut self, name: &str, words: &[&str]) {
-        let log = fs::File::options().create(true).append(true).open(self.path(&format!("{name}.log"))).unwrap();
         self.typed.borrow_mut().insert(words.iter().take(2).copied().collect::<Vec<_>>().join(" "));
-        let child = self.command(words).stdout(Stdio::null()).stderr(log).spawn().unwrap();
+        self.spawn(name, self.command(words));
+    }
+
+    pub(crate) fn spawn(&mut self, name: &str, mut command: Command) {
+        let log = fs::File::options().create(true).append(true).open(self.path(&format!("{name}.log"))).unwrap();
+        let child = command.stdout(Stdio::null()).stderr(log).spawn().unwrap();
         self.newcomers.push((name.to_owned(), child));
     }
 
@@ -251,8 +255,13 @@ impl Ledger {
     }
 
     /// Puts `names` in office; `signers` are the operators who sign, the first one drafts.
-    pub(crate) fn change(&mut self, names: &[&str], newcomer: Option<&str>, signers: &[&str]) {
-        let url = self.url(signers[0]);
+    pub(crate) fn change(&self, names: &[&str], newcomer: Option<&str>, signers: &[&str]) {
+        self.draft_change(names, newcomer, signers[0]);
+        self.sign_change(signers);
+    }
+
+    pub(crate) fn draft_change(&self, names: &[&str], newcomer: Option<&str>, by: &str) {
+        let url = self.url(by);
         let mut line = format!("validators change {} --out change.toml --node {url}", names.join(" "));
         if let Some(name) = newcomer {
             let own = self.url(name);
@@ -260,6 +269,10 @@ impl Ledger {
             line.push_str(" --presence presence");
         }
         self.must(&line);
+    }
+
+    pub(crate) fn sign_change(&self, signers: &[&str]) {
+        let url = self.url(signers[0]);
         let with: String = signers[1..].iter().map(|signer| format!(" --with operator={signer}")).collect();
         let made = self.must(&format!(
             "record make validators.change change.toml --key key-{} --as operator{with} --node {url}",

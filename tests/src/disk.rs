@@ -13,31 +13,31 @@ use std::{
     process::Command,
 };
 
-use plenary_tests::random::Random;
+use crate::random::Random;
 
 /// What a disk writes as a whole.
 const PAGE: usize = 4_096;
 
 /// The compiled shim.
-pub(crate) struct Shim {
+pub struct Shim {
     library: PathBuf,
     lies: Option<Lie>,
 }
 
 /// What a disk only says that it keeps.
 #[derive(Clone, Copy)]
-pub(crate) struct Lie {
+pub struct Lie {
     /// The end of the paths of these files and folders.
-    pub(crate) end: &'static str,
+    pub end: &'static str,
     /// From which byte on.
-    pub(crate) from: u32,
+    pub from: u32,
 }
 
 impl Shim {
     /// Compiles the shim into `folder`.
-    pub(crate) fn compile(folder: &Path, lies: Option<Lie>) -> Self {
+    pub fn compile(folder: &Path, lies: Option<Lie>) -> Self {
         let library = folder.join("unsynced.so");
-        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/crashes/unsynced.c");
+        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/disk/unsynced.c");
         let mut compiler = Command::new("cc");
         compiler.args(["-shared", "-fPIC", "-O2", "-Wall", "-Wextra", "-o"]).arg(&library).arg(&source);
         let done = compiler.args(["-ldl", "-pthread"]).status();
@@ -50,17 +50,20 @@ impl Shim {
     }
 
     /// Has a node run above `disk`.
-    pub(crate) fn preload(&self, command: &mut Command, home: &Path, disk: &Disk) {
+    pub fn preload(&self, command: &mut Command, home: &Path, disk: &Disk) {
         command.env("LD_PRELOAD", &self.library).env("UNSYNCED_HOME", home).env("UNSYNCED_DISK", &disk.folder);
         if let Some(lie) = self.lies {
             command.env("UNSYNCED_LIES", lie.end).env("UNSYNCED_LIES_FROM", lie.from.to_string());
+        }
+        if let Some((end, syncs)) = disk.fails_after {
+            command.env("UNSYNCED_FAILS", end).env("UNSYNCED_FAILS_AFTER", syncs.to_string());
         }
     }
 }
 
 /// What a power cut leaves of what was not synced.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Cut {
+pub enum Cut {
     /// Nothing of it.
     Nothing,
     /// Some pages and some entries of folders, in no order, as this seed has it.
@@ -75,17 +78,18 @@ enum Item {
 }
 
 /// What the disk under one home holds for certain.
-pub(crate) struct Disk {
+pub struct Disk {
     folder: PathBuf,
     root: u64,
+    fails_after: Option<(&'static str, u32)>,
 }
 
 /// What a disk has seen of its node.
-pub(crate) struct Seen {
+pub struct Seen {
     /// How often the node has synced its journal, write-ahead logs, tables, folders and other files.
-    pub(crate) syncs: BTreeMap<String, u64>,
+    pub syncs: BTreeMap<String, u64>,
     /// What the node did that the shim cannot follow.
-    pub(crate) complaints: String,
+    pub complaints: String,
 }
 
 /// Where what is being put together comes from, and by which chance.
@@ -96,13 +100,24 @@ struct Rebuilding<'a> {
 
 impl Disk {
     /// A disk that holds all of `home`, kept in `folder`.
-    pub(crate) fn begin(home: &Path, folder: &Path) -> Self {
+    pub fn begin(home: &Path, folder: &Path) -> Self {
         for part in ["files", "dirs", "kept"] {
             fs::create_dir_all(folder.join(part)).unwrap();
         }
-        let disk = Self { folder: folder.to_path_buf(), root: fs::metadata(home).unwrap().ino() };
+        let disk = Self { folder: folder.to_path_buf(), root: fs::metadata(home).unwrap().ino(), fails_after: None };
         disk.take(home, disk.root);
         disk
+    }
+
+    /// The same disk, whose node is killed the moment that so many syncs of paths with this end are done.
+    #[must_use]
+    pub fn failing_after(self, syncs: u32, end: &'static str) -> Self {
+        Self { fails_after: Some((end, syncs)), ..self }
+    }
+
+    /// Whether that moment has come.
+    pub fn has_failed(&self) -> bool {
+        self.folder.join("failed").exists()
     }
 
     fn take(&self, path: &Path, inode: u64) {
@@ -124,7 +139,7 @@ impl Disk {
     }
 
     /// Puts what the disk holds in the place of `home`, whose node has been killed.
-    pub(crate) fn cut(self, home: &Path, cut: Cut) -> Seen {
+    pub fn cut(self, home: &Path, cut: Cut) -> Seen {
         let seen = Seen { syncs: self.syncs(), complaints: self.complaints() };
         let chance = match cut {
             Cut::Nothing => None,

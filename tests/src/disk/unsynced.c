@@ -8,11 +8,14 @@
  *   dirs/INODE    a folder's entries as they were when it was last synced
  *   kept/INODE    a link to a file that was unlinked, so that no inode comes back as another
  *   counts        how often what was synced
+ *   failed        is there once the power has failed
  *   complaints    what was done that this disk does not know; nothing may be here
  *
  * A new file is therefore lost unless its folder was synced as well. With
  * UNSYNCED_LIES, syncs of paths with that end succeed and nothing is kept of
- * what lies at UNSYNCED_LIES_FROM or behind it.
+ * what lies at UNSYNCED_LIES_FROM or behind it. With UNSYNCED_FAILS, the
+ * process is killed once UNSYNCED_FAILS_AFTER syncs of paths with that end are
+ * done, before it hears of the last.
  *
  * Between two syncs of a file only the range that was written is remembered;
  * the rest of it equals what is on the disk.
@@ -24,6 +27,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -44,8 +48,9 @@ struct range {
 
 static char home[PATH_MAX / 2], disk[PATH_MAX / 2];
 static size_t home_length;
-static const char *lies;
+static const char *lies, *fails;
 static off_t lies_from;
+static long fails_after;
 static struct range ranges[FILES_MAX];
 static size_t range_count;
 static long journal_syncs, wal_syncs, table_syncs, folder_syncs, other_syncs;
@@ -65,6 +70,9 @@ __attribute__((constructor)) static void begin(void)
 	lies = getenv("UNSYNCED_LIES");
 	if (lies && getenv("UNSYNCED_LIES_FROM"))
 		lies_from = atoll(getenv("UNSYNCED_LIES_FROM"));
+	fails = getenv("UNSYNCED_FAILS");
+	if (fails && getenv("UNSYNCED_FAILS_AFTER"))
+		fails_after = atol(getenv("UNSYNCED_FAILS_AFTER"));
 	strcpy(home, from);
 	home_length = strlen(home);
 }
@@ -161,12 +169,22 @@ static void mark_before_position(int fd, ssize_t written)
 	errno = saved;
 }
 
-/* Whether this disk only says that it keeps a file. */
-static int is_lied_about(const char *path)
+/* Whether there is an `end`, and `path` has it. */
+static int ends_with(const char *path, const char *end)
 {
-	size_t length = strlen(path), end = lies ? strlen(lies) : 0;
+	size_t length = strlen(path);
 
-	return lies && end <= length && strcmp(path + length - end, lies) == 0;
+	return end && strlen(end) <= length && strcmp(path + length - strlen(end), end) == 0;
+}
+
+/* Called with `platter` held, so that no other thread gets anything onto the disk. */
+static void fail(void)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof path, "%s/failed", disk);
+	syscall(SYS_openat, AT_FDCWD, path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+	kill(getpid(), SIGKILL);
 }
 
 /* Keeps what was written to a file since it was last kept. */
@@ -275,11 +293,13 @@ static int keep(int fd, long call)
 	int saved = errno;
 	pthread_mutex_lock(&platter);
 	count(path, S_ISDIR(status.st_mode));
-	int ok = 1, lied = is_lied_about(path);
+	int ok = 1, lied = ends_with(path, lies);
 	if (S_ISDIR(status.st_mode))
 		ok = lied || keep_folder(path, status.st_ino);
 	else if (!lied || lies_from > 0)
 		ok = keep_file(fd, &status, lied ? lies_from : LLONG_MAX);
+	if (ok && ends_with(path, fails) && --fails_after == 0)
+		fail();
 	pthread_mutex_unlock(&platter);
 	if (!ok)
 		complain("not kept", path);
