@@ -1,4 +1,4 @@
-//! The C++ compiler of `run.sh`, on sources that are laid out as RocksDB's.
+//! The compilers of `run.sh`: that of C++ on sources that are laid out as RocksDB's, and that of the tests.
 
 use std::{fs, path::Path, process::Command};
 
@@ -12,6 +12,20 @@ fn compiled(folder: &Path, source: &str, flag: &str) -> String {
     assert!(output.status.success(), "{}", said(&output));
     assert!(Command::new("g++").current_dir(folder).arg("main.o").status().unwrap().success());
     said(&Command::new(folder.join("a.out")).output().unwrap())
+}
+
+#[test]
+fn only_tests_that_do_little_themselves_are_compiled_without_optimising() {
+    let passed_on = |name: &str, words: &str| {
+        let mut wrapper = Command::new(root().join("node-config/compiler/for-tests"));
+        wrapper.env("CARGO_CRATE_NAME", name).arg("echo").args(words.split(' '));
+        said(&wrapper.output().unwrap()).trim().to_owned()
+    };
+    assert_eq!(passed_on("demo", "--test -Copt-level=3"), "--test -Copt-level=3 -Copt-level=0 -Cdebug-assertions=off");
+    // A library, a benchmark, and a search.
+    for (name, words) in [("plenary_tests", "--crate-type lib"), ("stages", "--cfg test"), ("exploration", "--test")] {
+        assert_eq!(passed_on(name, words), words);
+    }
 }
 
 #[test]
