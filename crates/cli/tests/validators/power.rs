@@ -53,7 +53,7 @@ fn a_newcomer_that_loses_its_power_while_it_fetches_its_seat_comes_to_vote() {
     ledger.until("the newcomer's vote", |ledger| {
         let status = ledger.type_in(&format!("status --node {}", ledger.url(NEWCOMER))).data;
         assert!(!status.contains("--new-key"), "its journal is of no use after {heights:?}: {status}");
-        status.starts_with("READY")
+        status.starts_with("READY") && status.contains("5 of 5 validators reachable")
     });
     // Without it there is no quorum now.
     ledger.must("testnet stop regulator-b");
