@@ -14,9 +14,6 @@ const ASKED: &str = "secretariat";
 const PATIENT: &str = "operator-a";
 const OTHER: &str = "regulator-b";
 
-/// Far more blocks than lie between two heartbeats while a validator's turns are waited for.
-const BLOCKS_MAX: u32 = 100;
-
 impl Machine {
     fn ops(&self, name: &str, path: &str) -> String {
         let url = format!("http://{}/{path}", Config::read(&self.node(name)).unwrap().ops.listen);
@@ -110,13 +107,11 @@ fn a_validator_that_is_there_and_takes_no_part_is_not_waited_for() {
     machine.must(&format!("node log info,plenary_node::peers=debug {home}"));
     let mut node = machine.restart_under("env PLENARY_DISK_RESERVE_MIB=999999999");
     machine.until(&format!("status --ready {home}"), "reachable, and not voting: operator-a");
-    // A statement without a heartbeat, as a connection opens, may take the place of the first; the next tells again.
-    let is_passed_over = (0..BLOCKS_MAX).any(|number| {
-        machine.register(&format!("organization-{number}"), "");
-        let log = machine.log(ASKED);
-        log.lines().rfind(|line| line.contains("proposals are not waited for")).is_some_and(|it| it.contains(PATIENT))
-    });
-    assert!(is_passed_over, "{}", machine.log(ASKED));
+    // After the first block at the latest, the node has told its replica.
+    ["one", "two"].into_iter().for_each(|id| machine.register(id, ""));
+    let log = machine.log(ASKED);
+    let last = log.lines().rfind(|line| line.contains("proposals are not waited for"));
+    assert!(last.is_some_and(|line| line.contains(PATIENT)), "{log}");
     machine.must("testnet down");
     node.wait().unwrap();
 }

@@ -202,7 +202,9 @@ impl StatusCell {
                 peer.heartbeat = Some((came, heartbeat.votes));
                 peer.read_clock(ClockReading { said: heartbeat.clock.0, at: now, came });
             }
-            peer.program = statement;
+            // The statement that opens a connection has no heartbeat, and may come after the first that has one.
+            let before = peer.program.as_ref().and_then(|statement| statement.heartbeat);
+            peer.program = statement.map(|new| Statement { heartbeat: new.heartbeat.or(before), ..new });
         });
     }
 
@@ -229,9 +231,10 @@ impl StatusCell {
 
 #[cfg(test)]
 mod tests {
-    use plenary_procedure::values::Edition;
+    use plenary_procedure::values::{Edition, Text};
 
     use super::*;
+    use crate::shared::statement::Heartbeat;
 
     #[tokio::test(start_paused = true)]
     async fn a_frozen_node_is_missed_within_five_seconds() {
@@ -280,6 +283,20 @@ mod tests {
         assert!(cell.get().peers[&peer].program.is_some(), "a node that is away for a moment has said it");
         cell.connected(peer, now);
         assert_eq!(cell.get().peers[&peer].program, None);
+    }
+
+    #[test]
+    fn a_heartbeat_holds_until_the_next_one_or_another_connection() {
+        let (cell, peer, now) = (StatusCell::default(), crate::testing::peer(1), Moment::default());
+        let abstains_after = |abstains: Option<bool>| {
+            let heartbeat =
+                abstains.map(|abstains| Heartbeat { votes: false, abstains, clock: Text(now), pending: None });
+            cell.stated(peer, Some(Statement { heartbeat, ..Statement::own(Edition::NEWEST) }), now);
+            cell.get().peers[&peer].abstains()
+        };
+        assert_eq!([Some(true), None, Some(false), Some(true)].map(abstains_after), [true, true, false, true]);
+        cell.connected(peer, now);
+        assert!(!abstains_after(None));
     }
 
     #[test]
