@@ -1,5 +1,7 @@
 //! SHA-256 digests, always with the domain that they belong to.
 
+mod sha256;
+
 use std::{
     cmp::Ordering,
     fmt,
@@ -7,7 +9,8 @@ use std::{
 };
 
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
+
+pub use self::sha256::Sha256;
 
 const PREFIX: &str = "sha256:";
 
@@ -26,23 +29,26 @@ impl Digest {
 
     /// The digest of `bytes` with no prefix, as `sha256sum` computes it.
     pub fn of(bytes: &[u8]) -> Self {
-        Self(Sha256::digest(bytes).into())
+        Self::of_parts(&[bytes])
     }
 
     /// The digest of the concatenated `parts`.
     pub fn of_parts(parts: &[&[u8]]) -> Self {
-        let mut hasher = Sha256::new();
+        let mut hasher = Sha256::default();
         for part in parts {
             hasher.update(part);
         }
-        Self(hasher.finalize().into())
+        Self(hasher.finish())
     }
 
     /// The SHA-256 of the first `length` of `bytes` and that of all of them, in one pass.
     pub(crate) fn of_beginning_and_whole(bytes: &[u8], length: usize) -> (Self, Self) {
         let (beginning, rest) = bytes.split_at_checked(length).unwrap_or((bytes, &[]));
-        let hasher = Sha256::new_with_prefix(beginning);
-        (Self(hasher.clone().finalize().into()), Self(hasher.chain_update(rest).finalize().into()))
+        let mut hasher = Sha256::default();
+        hasher.update(beginning);
+        let of_beginning = Self(hasher.clone().finish());
+        hasher.update(rest);
+        (of_beginning, Self(hasher.finish()))
     }
 
     /// The 32 bytes.

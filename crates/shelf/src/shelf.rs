@@ -17,9 +17,8 @@ use std::{
 };
 
 use fastbloom::AtomicBloomFilter;
-use plenary_core::Digest;
+use plenary_core::{Digest, hash::Sha256};
 use rustix::io::Errno;
-use sha2::{Digest as _, Sha256};
 
 use self::arrival::Arrival;
 use crate::error::ShelfError;
@@ -311,11 +310,11 @@ fn open(path: &Path) -> Result<Option<File>, ShelfError> {
 /// The digest of a whole file, as its bytes are read back.
 pub(crate) fn hash(file: &mut File) -> io::Result<Digest> {
     file.seek(SeekFrom::Start(0))?;
-    let (mut hasher, mut step) = (Sha256::new(), vec![0; STEP_BYTES]);
+    let (mut hasher, mut step) = (Sha256::default(), vec![0; STEP_BYTES]);
     loop {
         let read = file.read(&mut step)?;
         if read == 0 {
-            return Ok(Digest::from_bytes(hasher.finalize().into()));
+            return Ok(Digest::from_bytes(hasher.finish()));
         }
         hasher.update(step.get(..read).unwrap_or_default());
     }
