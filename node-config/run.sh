@@ -141,7 +141,7 @@ demo)
   ;;
 test)
   to_test
-  cargo --config 'build.rustc-wrapper="node-config/compiler/for-tests"' test --release --workspace --locked --no-fail-fast "${@:2}"
+  exec bash tests/run.sh "${@:2}"
   ;;
 *)
   sed -n 's/^# \{0,1\}//p' "$0" >&2

@@ -6,6 +6,7 @@
 
 mod compiler;
 mod deb;
+mod runner;
 
 use std::{
     collections::BTreeSet,

@@ -1,0 +1,32 @@
+//! The script that runs the tests, on a project of a few lines: it may lose no test, and no failure.
+
+use std::{fs, process::Command};
+
+use crate::{root, said};
+
+const PROGRAMS: [&str; 6] = ["dictionary", "dossiers", "exploration", "receipts", "simulation", "simulation_of_nodes"];
+
+#[test]
+fn each_test_runs_once_and_any_failure_counts() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
+    ["src", "tests"].into_iter().for_each(|name| fs::create_dir(folder.path().join(name)).unwrap());
+    write("Cargo.toml", "[package]\nname = \"few\"\nversion = \"1.0.0\"\nedition = \"2024\"\n[workspace]\n");
+    write("Cargo.lock", "version = 4\n\n[[package]]\nname = \"few\"\nversion = \"1.0.0\"\n");
+    write("src/lib.rs", "/// ```\n/// few::example();\n/// ```\npub fn example() {}");
+    for name in PROGRAMS {
+        let test = format!(r#"#[test] fn {name}() {{ assert_ne!(std::env::var("FAILING").unwrap(), "{name}") }}"#);
+        write(&format!("tests/{name}.rs"), &test);
+    }
+    for failing in ["none", "simulation", "simulation_of_nodes"] {
+        let mut script = Command::new("bash");
+        script.arg(root().join("tests/run.sh")).current_dir(folder.path()).env("FAILING", failing);
+        let output = script.env("CARGO_TARGET_DIR", folder.path().join("target")).output().unwrap();
+        let said = said(&output);
+        assert_eq!(output.status.success(), failing == "none", "{said}");
+        for name in PROGRAMS.into_iter().chain(["src/lib.rs - example (line 1)"]) {
+            let result = if name == failing { "FAILED" } else { "ok" };
+            assert_eq!(said.matches(&format!("test {name} ... {result}")).count(), 1, "{name}: {said}");
+        }
+    }
+}
