@@ -1,7 +1,7 @@
 //! SHA-256 of bytes that come in parts, by whichever library is faster on this processor.
 //!
-//! `sha2` uses the processor's SHA instructions. Intel's servers before Ice Lake have none, and there `ring`'s assembly
-//! takes little more than half its time. It is behind a feature, so that others can use this crate without a C compiler.
+//! `sha2` uses the processor's SHA instructions. Xeons before Ice Lake have none, and there `ring`'s assembly takes
+//! little more than half its time. It is behind a feature, so that others can use this crate without a C compiler.
 
 use sha2::Digest as _;
 
