@@ -44,6 +44,7 @@ pub fn main() -> ExitCode {
     // Not locked: a node logs to standard error from other threads.
     let (mut data, mut talk) = (io::stdout(), io::stderr());
     plenary_node::process::forbid_core_dumps();
+    plenary_node::process::raise_open_files();
     if let Some(exit) = plenary_input::isolated::serve() {
         return exit;
     }

@@ -42,6 +42,7 @@ use crate::{
     office::{self, OtherOffices},
     opening::{Mode, OpenedHome, OpenedJournal},
     operations::{admin, backup, monitoring, publication::KeyPublication, supervisor::Supervisor},
+    process,
     shared::{Shared, intake::Submit, statement::Statement, status::Trouble},
     signer::{Signer, SigningKeys},
     validators::Schedule,
@@ -79,6 +80,7 @@ async fn work(
     started: Box<dyn FnOnce(Started) + '_>,
 ) -> Result<(), NodeError> {
     let lock = home.lock()?;
+    process::warn_of_few_open_files();
     let (order, stop) = watch::channel(false);
     let mut asking = JoinSet::new();
     let ordered = order.clone();

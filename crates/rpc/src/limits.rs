@@ -107,8 +107,7 @@ pub const SMALL_BYTES_MAX: usize = 64 << 10;
 /// The most bytes of a request's headers.
 pub const HEADER_BYTES_MAX: usize = 32 << 10;
 
-/// The most connections in all: below the usual limit of 1,024 open files,
-/// which peers and the store need too.
+/// The most connections to one port; each takes an open file, which peers and the store need too.
 pub const CONNECTIONS_MAX: usize = 512;
 
 /// The most connections of one client who is not on this machine, where the

@@ -34,7 +34,7 @@ const WRITE_BUFFER_BYTES: usize = 16 << 20;
 /// The write-ahead logs together, in bytes: what a start has to replay.
 const WAL_BYTES_MAX: u64 = 128 << 20;
 
-/// Open table files. The usual limit of a process is 1,024, and connections need theirs.
+/// Open table files. A process has a limit of them, and connections count as well.
 const OPEN_FILES_MAX: i32 = 256;
 
 /// Threads that write out and merge; validators may have two cores.

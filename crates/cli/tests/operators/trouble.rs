@@ -1,4 +1,4 @@
-//! What an operator meets: a lost journal, lost blocks, and a disk that fills up.
+//! What an operator meets: a lost journal, lost blocks, few open files, and a disk that fills up.
 
 use std::{fs, os::unix::fs::FileExt as _, process::Command};
 
@@ -89,6 +89,21 @@ fn a_validator_that_has_lost_blocks_fetches_them_and_votes_again() {
         machine.register(&format!("needed-{number}"), "");
         machine.must("testnet start regulator-b");
         machine.wait_for("regulator-b", "READY   regulator-b (validator");
+    }
+}
+
+#[test]
+fn a_node_takes_the_open_files_that_it_may_have_and_warns_of_too_few() {
+    let machine = Machine::new();
+    for (hard, warns) in [("4096", false), ("4095", true)] {
+        let mut limited = Command::new("prlimit");
+        limited.arg(format!("--nofile=1024:{hard}")).arg(env!("CARGO_BIN_EXE_plenary"));
+        let done = Done::of(limited.args(["testnet", "up", "--bare", "--home"]).arg(machine.network()));
+        assert_eq!(done.code, Some(0), "{done:?}");
+        let log = machine.log("operator-a");
+        assert_eq!(log.contains("limit of open files; raise the hard one to 4096"), warns, "{log}");
+        assert_eq!(log.contains(&format!("limit={hard}")), warns, "{log}");
+        machine.must("testnet down");
     }
 }
 
