@@ -11,9 +11,10 @@ use serde_json::Value;
 /// One network at a time: each looks for free ports.
 static ALONE: std::sync::Mutex<()> = std::sync::Mutex::new(());
 
+/// The command, with fewer open files than an overload would like to have connections.
 fn bench(words: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_plenary"));
-    command.args(["testnet", "bench"]).args(words).stdin(Stdio::null());
+    let mut command = Command::new("prlimit");
+    command.args(["--nofile=400", env!("CARGO_BIN_EXE_plenary"), "testnet", "bench"]).args(words).stdin(Stdio::null());
     command
 }
 

@@ -63,8 +63,9 @@ struct Pool {
 impl LatencyRun {
     /// Sends the records when they are due, each call to the next node.
     pub async fn run(self, nodes: &Nodes) -> Result<Latency, Problem> {
+        let connections = nodes.connections(CONNECTIONS);
         let pool = |url: &String| {
-            Arc::new(Pool { url: url.clone(), idle: Mutex::default(), room: Semaphore::new(CONNECTIONS) })
+            Arc::new(Pool { url: url.clone(), idle: Mutex::default(), room: Semaphore::new(connections) })
         };
         let pools: Vec<Arc<Pool>> = nodes.urls().iter().map(pool).collect();
         let gauge = Gauge::start();

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use plenary_node::process::open_files_max;
 use plenary_rpc::client::Client;
 use tokio::time::{Instant, sleep, timeout};
 
@@ -62,6 +63,12 @@ impl Nodes {
     /// Where the nodes answer.
     pub fn urls(&self) -> &[String] {
         &self.urls
+    }
+
+    /// How many connections to each there may be, of those `wanted`: together they take half of the open files at most.
+    pub fn connections(&self, wanted: usize) -> usize {
+        let files = usize::try_from(open_files_max() / 2).unwrap_or(usize::MAX);
+        wanted.min(files.checked_div(self.urls.len()).unwrap_or_default()).max(1)
     }
 
     /// A new connection to the first of them.

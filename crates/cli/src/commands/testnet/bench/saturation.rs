@@ -71,7 +71,7 @@ type Pumps = JoinSet<Result<(), ClientError>>;
 impl SaturationRun {
     /// Opens the connections; they send as many records as they are told may have been sent.
     fn begin(self, nodes: &Nodes) -> Result<(Arc<Flow>, watch::Sender<u64>, Pumps), Problem> {
-        let connections = if self.offered.is_some() { OFFERING_CONNECTIONS } else { CONNECTIONS };
+        let connections = nodes.connections(if self.offered.is_some() { OFFERING_CONNECTIONS } else { CONNECTIONS });
         let flow = Arc::new(Flow { saturation: self, next: AtomicUsize::new(0), turned_away: AtomicU64::new(0) });
         let (told, room) = watch::channel(0_u64);
         let mut pumps = JoinSet::new();
