@@ -5,6 +5,9 @@
 # time. So without arguments, those that only compute run beside the others, whenever these leave a core.
 set -euo pipefail
 
+# With many cores, the tests that run at once in one program need more open files than a login begins with.
+ulimit -Sn hard
+
 # None of these may have a deadline: they can be kept waiting for minutes.
 COMPUTING=(dictionary dossiers exploration receipts simulation)
 

@@ -30,6 +30,8 @@ pub(crate) struct Door {
 
 impl Door {
     async fn open() -> Self {
+        // A crowd has more connections than a login may have open files.
+        plenary_node::process::raise_open_files();
         let network = Network::found();
         network.run(NODE);
         let client = network.client(NODE);
