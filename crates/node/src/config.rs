@@ -28,6 +28,7 @@ use toml::{Table, Value, de::DeTable};
 
 use crate::{
     config::setting::{DefaultValue, Kind, SETTINGS, Setting, ValueSource},
+    home::quoted,
     log,
 };
 
@@ -184,7 +185,7 @@ pub struct Settings {
 #[derive(Debug, Error)]
 pub enum ConfigError {
     /// There is no such file.
-    #[error("{path} is missing\n  do: plenary init --home {home}", path = path.display(), home = home.display())]
+    #[error("{path} is missing\n  do: plenary init --home {home}", path = path.display(), home = quoted(home))]
     Missing {
         /// The file.
         path: PathBuf,

@@ -10,7 +10,7 @@ use thiserror::Error;
 #[derive(Debug, Error)]
 pub enum VaultError {
     /// Someone else can read a file or enter a folder.
-    #[error("others can read {path}, which has mode {mode:04o}\n  do: chmod go= {path}", path = path.display())]
+    #[error("others can read {path}, which has mode {mode:04o}\n  do: chmod go= {path}", path = shlex::try_quote(&path.to_string_lossy()).unwrap_or_default())]
     Readable {
         /// The file or folder.
         path: PathBuf,

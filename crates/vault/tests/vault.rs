@@ -231,7 +231,7 @@ fn a_name_may_stay_where_the_rest_is_erased() {
 #[test]
 fn what_others_can_read_or_have_changed_is_refused() {
     let (folder, case) = (tempfile::tempdir().unwrap(), Case::new());
-    let root = folder.path().join("vault");
+    let root = folder.path().join("the group's vault");
     let vault = Vault::open(&root).unwrap();
     vault.import(&case.person(), &case.disclosures).unwrap();
     let [key, record] = ["keys", "records"].map(|part| files(&root.join(part))[0].clone());
@@ -239,8 +239,10 @@ fn what_others_can_read_or_have_changed_is_refused() {
     for path in [&key, &record] {
         mode(path, 0o640);
         let error = vault.disclose(&case.person(), NAME).unwrap_err().to_string();
-        assert!(error.contains("mode 0640") && error.contains("do: chmod go="), "{error}");
-        mode(path, 0o600);
+        let (cause, remedy) = error.split_once("do: ").unwrap();
+        assert!(cause.contains("mode 0640"), "{error}");
+        assert!(std::process::Command::new("sh").args(["-c", remedy]).status().unwrap().success(), "{error}");
+        vault.disclose(&case.person(), NAME).unwrap();
     }
     mode(&root, 0o755);
     assert!(matches!(Vault::open(&root), Err(VaultError::Readable { .. })));

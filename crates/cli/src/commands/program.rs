@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 use clap_complete::Shell;
 use serde_json::json;
 
-use crate::{exit::Exit, forms::commands, problem::Problem, screen::Screen};
+use crate::{exit::Exit, forms::commands, problem::Problem, screen::Screen, text::quoted};
 
 /// Writes the completion script of a shell.
 pub fn complete(shell: Shell, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
@@ -22,5 +22,5 @@ pub fn describe(folder: &Path, screen: &mut Screen<'_>) -> Result<Exit, Problem>
     clap_mangen::generate_to(commands::command(), folder).map_err(failed)?;
     screen.say(&format!("wrote the manual pages into {}", folder.display()));
     screen.json(&json!({ "folder": folder.display().to_string() }))?;
-    screen.done(&format!("man {}", folder.join("plenary.1").display()))
+    screen.done(&format!("man {}", quoted(folder.join("plenary.1"))))
 }

@@ -18,6 +18,7 @@ mod lists;
 mod members;
 mod mishaps;
 mod nouns;
+mod pasted;
 mod programs;
 mod review;
 mod rewriting;

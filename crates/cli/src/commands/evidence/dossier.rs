@@ -38,7 +38,7 @@ pub fn run(verb: &DossierVerb, session: &Session<'_>, screen: &mut Screen<'_>) -
 /// Says how a dossier is checked without this program, or prints the script that does it.
 fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let bytes = read_file(file, ARCHIVE_BYTES_MAX)?;
-    let path = file.display();
+    let path = quoted(file);
     let unreadable = |error: DossierError| Problem::usage(format!("{path}: {error}"), "give a dossier");
     let dossier = Dossier::read(&bytes).map_err(unreadable)?;
     let command = format!("{path} sha256:ANCHOR");
@@ -47,7 +47,7 @@ fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit
         return screen.done(&format!("bash SCRIPT {command}"));
     }
     let (subject, entries) = (&dossier.about.subject, dossier.entries.len());
-    let script = format!("plenary dossier explain {} --script", quoted(path.to_string()));
+    let script = format!("plenary dossier explain {path} --script");
     screen.json(&json!({
         "subject": subject.as_str(), "entries": entries, "script": script, "arguments": command,
     }))?;
@@ -59,7 +59,7 @@ fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit
          \n  {script} > verify-dossier.sh\n  bash verify-dossier.sh {command}\n\
          \nTake ANCHOR from a printed circular or another channel, and never from the dossier."
     ))?;
-    screen.done(&format!("plenary verify dossier {}", quoted(path.to_string())))
+    screen.done(&format!("plenary verify dossier {path}"))
 }
 
 /// The subject that is meant: as the ledger has it, or one of the group such as `meeting/1`.

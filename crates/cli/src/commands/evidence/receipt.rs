@@ -194,8 +194,8 @@ fn describe(file: &RecordFile, outcome: &Outcome, proof: &Receipt) -> String {
 fn explain(screen: &mut Screen<'_>, file: &Path, is_script: bool) -> Result<Exit, Problem> {
     let (folder, held) = held(file)?;
     let (record, _, proof) = read(&held)?;
-    let document = if file.is_dir() { String::new() } else { format!(" {}", file.display()) };
-    let path = folder.path().display();
+    let document = if file.is_dir() { String::new() } else { format!(" {}", quoted(file)) };
+    let path = quoted(folder.path());
     let (head, quorum) = (proof.checkpoint.head, proof.checkpoint.cosignatures.len());
     let lines = record.signatures().len();
     let command = format!("{path}/genesis {path}/entry {path}/proof sha256:ANCHOR{document}");
@@ -228,7 +228,7 @@ fn explain(screen: &mut Screen<'_>, file: &Path, is_script: bool) -> Result<Exit
         proof.index,
         head.size,
         head.root,
-        file.display()
+        quoted(file)
     ))?;
-    screen.done(&format!("plenary verify receipt {}", quoted(path.to_string())))
+    screen.done(&format!("plenary verify receipt {path}"))
 }

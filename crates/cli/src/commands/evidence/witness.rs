@@ -91,7 +91,7 @@ fn cosign(witness: &WitnessHome, session: &Session<'_>, screen: &mut Screen<'_>)
     let cosignature = state.cosign(&head, Some(epochs), session.machine.now())?;
     screen.file("checkpoint", &format!("{head}{cosignature}\n"))?;
     screen.say(&format!("cosigned   the head of {} entries; the last line is this witness's", head.head.size));
-    screen.done(&format!("plenary witness cosign --home {}    (again, when the log has grown)", witness.home))
+    screen.done(&format!("plenary witness cosign --home {}    (again, when the log has grown)", quoted(&witness.home)))
 }
 
 fn serve(

@@ -21,7 +21,7 @@ use crate::{
     problem::Problem,
     screen::Screen,
     submission::transfer,
-    text::plain,
+    text::{plain, quoted},
 };
 
 /// The current text of something that has a number.
@@ -107,6 +107,6 @@ pub fn get(id: &str, folder: Option<&Path>, session: &Session<'_>, screen: &mut 
     }
     let shown = |(file, path): (&File, &PathBuf)| json!({ "file": path.display().to_string(), "document": file.digest.to_string(), "bytes": file.bytes });
     screen.json(&files.iter().zip(&written).map(shown).collect::<Vec<_>>())?;
-    let first = written.first().map(|path| path.display().to_string()).unwrap_or_default();
+    let first = written.first().map(quoted).unwrap_or_default();
     screen.done(&format!("plenary receipt get {first}"))
 }
