@@ -6,6 +6,11 @@ use crate::{root, said};
 
 const PROGRAMS: [&str; 6] = ["dictionary", "dossiers", "exploration", "receipts", "simulation", "simulation_of_nodes"];
 
+/// A test that needs more open files than a login begins with.
+const MANY_FILES: &str = r#"
+    #[test] fn files() { drop([(); 1500].map(|()| std::fs::File::open("Cargo.toml").unwrap())) }
+"#;
+
 #[test]
 fn each_test_runs_once_and_any_failure_counts() {
     let folder = tempfile::tempdir().unwrap();
@@ -14,17 +19,20 @@ fn each_test_runs_once_and_any_failure_counts() {
     write("Cargo.toml", "[package]\nname = \"few\"\nversion = \"1.0.0\"\nedition = \"2024\"\n[workspace]\n");
     write("Cargo.lock", "version = 4\n\n[[package]]\nname = \"few\"\nversion = \"1.0.0\"\n");
     write("src/lib.rs", "/// ```\n/// few::example();\n/// ```\npub fn example() {}");
+    write("tests/files.rs", MANY_FILES);
     for name in PROGRAMS {
         let test = format!(r#"#[test] fn {name}() {{ assert_ne!(std::env::var("FAILING").unwrap(), "{name}") }}"#);
         write(&format!("tests/{name}.rs"), &test);
     }
     for failing in ["none", "simulation", "simulation_of_nodes"] {
-        let mut script = Command::new("bash");
+        let mut script = Command::new("prlimit");
+        script.args(["--nofile=1024:", "bash"]);
         script.arg(root().join("tests/run.sh")).current_dir(folder.path()).env("FAILING", failing);
+        script.env_remove("CARGO_BUILD_BUILD_DIR");
         let output = script.env("CARGO_TARGET_DIR", folder.path().join("target")).output().unwrap();
         let said = said(&output);
         assert_eq!(output.status.success(), failing == "none", "{said}");
-        for name in PROGRAMS.into_iter().chain(["src/lib.rs - example (line 1)"]) {
+        for name in PROGRAMS.into_iter().chain(["files", "src/lib.rs - example (line 1)"]) {
             let result = if name == failing { "FAILED" } else { "ok" };
             assert_eq!(said.matches(&format!("test {name} ... {result}")).count(), 1, "{name}: {said}");
         }
