@@ -43,7 +43,19 @@ rust() { # through rustup, since Debian 12's own is too old
   fi
 }
 
+avoid_blanks() { # jemalloc is not built in a folder whose path has one; the finished program still comes into target
+  [[ "${CARGO_BUILD_BUILD_DIR:-$(realpath -m "${CARGO_TARGET_DIR:-target}")}" == *[[:space:]]* ]] || return 0
+  local builds=${XDG_CACHE_HOME:-$HOME/.cache}/plenary/builds
+  if [[ "${CARGO_BUILD_BUILD_DIR:-$builds}" == *[[:space:]]* ]]; then
+    echo "a build needs a folder without a blank in its path; name one in CARGO_BUILD_BUILD_DIR" >&2
+    exit 2
+  fi
+  echo "building in $builds, since the path of the usual folder has a blank" >&2
+  export CARGO_BUILD_BUILD_DIR="$builds/{workspace-path-hash}"
+}
+
 to_build() { # and what is wanted besides
+  avoid_blanks
   install clang g++ make pkg-config libclang-dev openssl openssh-client "$@"
   rust
 }

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use plenary_node::home::keyfile;
+use plenary_node::home::{keyfile, quoted};
 use plenary_tests::documents;
 
 use crate::{NEWER, OPERATORS, key, network::Network, register};
@@ -12,7 +12,8 @@ const COMMANDS: &str = include_str!("../../../../docs/commands.md");
 
 /// Types a line at a time of the past, among the keys of all who sign; gives its exit code, and all that it says.
 pub(crate) fn type_in(network: &Network, time: &str, line: &str) -> (Option<i32>, String) {
-    let plenary = format!("plenary() {{ faketime -m '{time} UTC' {} \"$@\"; }}", env!("CARGO_BIN_EXE_plenary"));
+    let program = quoted(env!("CARGO_BIN_EXE_plenary"));
+    let plenary = format!("plenary() {{ faketime -m '{time} UTC' {program} \"$@\"; }}");
     let mut shell = Command::new("bash");
     shell.args(["-ec", &format!("exec 2>&1; {plenary}; {line}")]).current_dir(network.path().join("people"));
     shell.env("HOME", network.path()).env("PLENARY_NODE", network.testnet().url(NEWER).unwrap());

@@ -7,6 +7,7 @@ use std::{
     process::{Command, Stdio},
 };
 
+use plenary_node::home::quoted;
 use serde_json::Value;
 
 use crate::{machine::Machine, typed::Done};
@@ -59,10 +60,10 @@ fn a_network_is_started_stopped_and_deleted() {
     assert!(machine.must("testnet list").data.matches("  stopped  ").count() == 4);
     machine.fails(&format!("status --node {url}"), 8);
     assert!(machine.fails("testnet reset", 2).contains("--yes"), "nobody can be asked");
-    let program = env!("CARGO_BIN_EXE_plenary");
+    let reset = format!("{} testnet reset", quoted(env!("CARGO_BIN_EXE_plenary")));
     // `script` is a terminal, and somebody there says no.
-    let asked = format!("echo n | script -qec '{program} testnet reset' /dev/null");
-    let refused = Done::of(Command::new("bash").args(["-c", &asked]).env("HOME", machine.path("")));
+    let asked = ["-c", "echo n | script -qec \"$0\" /dev/null", &reset];
+    let refused = Done::of(Command::new("bash").args(asked).env("HOME", machine.path("")));
     assert_eq!(refused.code, Some(130), "{refused:?}");
     assert!(refused.data.contains("delete ") && refused.data.contains("[y/N]"), "{refused:?}");
     assert!(refused.data.contains("nothing was deleted") && home.exists(), "{refused:?}");

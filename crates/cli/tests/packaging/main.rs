@@ -4,6 +4,7 @@
 //! package itself is tried where root runs the tests and `cargo-deb` is there.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::panic, reason = "a failing test may panic")]
 
+mod blanks;
 mod compiler;
 mod deb;
 mod runner;
@@ -51,7 +52,9 @@ fn the_service_is_sound_and_exposes_little() {
     let folder = tempfile::tempdir().unwrap();
     let unit = folder.path().join("plenary.service");
     // The program is not installed where the tests run.
-    fs::write(&unit, config("plenary.service").replace("/usr/bin/plenary", env!("CARGO_BIN_EXE_plenary"))).unwrap();
+    let program = folder.path().join("plenary");
+    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_plenary"), &program).unwrap();
+    fs::write(&unit, config("plenary.service").replace("/usr/bin/plenary", program.to_str().unwrap())).unwrap();
     let unit = unit.to_str().unwrap();
     for words in [vec!["verify", "--man=no", unit], vec!["security", "--offline=yes", EXPOSURE_MAX, unit]] {
         let Some(output) = run("systemd-analyze", &words) else { return };
