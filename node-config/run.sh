@@ -79,6 +79,13 @@ install_alone() { # package, and the program in it: the package would start a se
   rm -r "$folder"
 }
 
+as_tested() { # builds the program, and prints its place
+  # There are no examples, but asking for them gives the libraries the features that tests add. Without those, the
+  # tests would compile tokio anew, and all that uses it.
+  cargo build --release --locked --workspace --bins --examples --message-format json-render-diagnostics |
+    sed -n 's/.*"executable":"\([^"]*\/plenary\)".*/\1/p'
+}
+
 shared_rocksdb() { # prints the folder of the library that demonstration and tests are linked with
   local folder
   folder=$(cargo check --release --locked --message-format json |
@@ -149,7 +156,8 @@ package)
   ;;
 demo)
   to_build
-  exec cargo run --release --locked -- demo "${@:2}"
+  program=$(as_tested)
+  exec "$program" demo "${@:2}"
   ;;
 test)
   to_test

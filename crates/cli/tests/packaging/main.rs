@@ -4,9 +4,9 @@
 //! package itself is tried where root runs the tests and `cargo-deb` is there.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, clippy::panic, reason = "a failing test may panic")]
 
-mod blanks;
 mod compiler;
 mod deb;
+mod demonstration;
 mod runner;
 
 use std::{
