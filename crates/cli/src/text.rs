@@ -1,7 +1,7 @@
 //! Text as a terminal shows it: columns and facts, and no character that moves the cursor or turns the direction of
 //! writing.
 
-pub use plenary_node::home::quoted;
+pub use plenary_node::shell::quoted;
 use plenary_verifier::report::is_unsafe;
 use serde_json::Value;
 

@@ -28,8 +28,8 @@ use toml::{Table, Value, de::DeTable};
 
 use crate::{
     config::setting::{DefaultValue, Kind, SETTINGS, Setting, ValueSource},
-    home::quoted,
     log,
+    shell::quoted,
 };
 
 /// The file's name in a node's home.

@@ -19,6 +19,7 @@ use thiserror::Error;
 
 use self::keyfile::KeyFileError;
 pub(crate) use self::ownership::{hand_over, hand_over_all};
+use crate::shell::quoted;
 
 /// Why a home cannot be used.
 #[derive(Debug, Error)]
@@ -271,14 +272,6 @@ impl Home {
     pub(crate) fn remove_folder(&self, path: &Path) -> Result<(), HomeError> {
         fs::remove_dir_all(path).map_err(|error| HomeError::Io { path: path.to_path_buf(), error })
     }
-}
-
-/// A path as a shell reads it, for a command that somebody is told to type.
-pub fn quoted(path: impl AsRef<Path>) -> String {
-    let text = path.as_ref().display().to_string();
-    let text = if text.starts_with('-') { format!("./{text}") } else { text };
-    let is_word = |character: char| character.is_alphanumeric() || "-_./:@+,".contains(character);
-    if text.chars().all(is_word) { text } else { format!("'{}'", text.replace('\'', "'\\''")) }
 }
 
 /// Waits until a new name in the folder of `path` outlives a power cut: syncing the file alone does not see to that.

@@ -19,6 +19,7 @@ pub mod operations;
 mod peers;
 pub mod process;
 mod shared;
+pub mod shell;
 mod signer;
 mod start;
 #[cfg(test)]

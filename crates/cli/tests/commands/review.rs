@@ -7,7 +7,7 @@ use std::{
 };
 
 use plenary_cli::exit::Exit;
-use plenary_node::home::quoted;
+use plenary_node::shell::quoted;
 use plenary_rpc::view::View as _;
 use plenary_tests::ports;
 

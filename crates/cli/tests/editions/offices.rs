@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use plenary_node::home::{keyfile, quoted};
+use plenary_node::{home::keyfile, shell::quoted};
 use plenary_tests::documents;
 
 use crate::{NEWER, OPERATORS, key, network::Network, register};

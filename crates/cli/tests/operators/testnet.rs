@@ -7,7 +7,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use plenary_node::home::quoted;
+use plenary_node::shell::quoted;
 use serde_json::Value;
 
 use crate::{machine::Machine, typed::Done};

@@ -21,8 +21,9 @@ use zeroize::Zeroizing;
 use crate::home::{
     hand_over,
     openssh::{self, Hold},
-    parent, quoted, sync_parent,
+    parent, sync_parent,
 };
+use crate::shell::quoted;
 
 /// Why a key file cannot be used.
 #[derive(Debug, Error)]
