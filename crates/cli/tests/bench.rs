@@ -14,7 +14,7 @@ static ALONE: std::sync::Mutex<()> = std::sync::Mutex::new(());
 /// The command, with fewer open files than an overload would like to have connections.
 fn bench(words: &[&str]) -> Command {
     let mut command = Command::new("prlimit");
-    command.args(["--nofile=400", env!("CARGO_BIN_EXE_plenary"), "testnet", "bench"]).args(words).stdin(Stdio::null());
+    command.args(["--nofile=200", env!("CARGO_BIN_EXE_plenary"), "testnet", "bench"]).args(words).stdin(Stdio::null());
     command
 }
 
