@@ -77,6 +77,20 @@ fn a_dossier_is_checked_as_it_is_explained() {
 }
 
 #[test]
+fn a_dossier_with_a_colon_in_its_name_is_unpacked_on_this_machine() {
+    let (desk, _, anchor) = contributed();
+    let (code, said) = paste(&desk, "plenary dossier get fg-dlt/meeting/1 --out 'meeting 10:30.tar'");
+    assert_eq!(code, Some(0), "{said}");
+    let (_, explanation) = paste(&desk, "plenary dossier explain 'meeting 10:30.tar'");
+    let (_, verdict) = paste(&desk, &format!("plenary verify dossier 'meeting 10:30.tar' --anchor {anchor}"));
+    for command in [commands(&explanation, &anchor).lines().next().unwrap(), after("next: ", &verdict)] {
+        // Were the name taken for a machine's, tar would call that with a program that only fails.
+        let (code, said) = paste(&desk, &format!("TAR_OPTIONS=--rsh-command=/bin/false {command}; rm -r entries"));
+        assert_eq!(code, Some(0), "{command}\n{said}");
+    }
+}
+
+#[test]
 fn what_is_written_into_a_folder_is_found_by_the_next_step() {
     let (desk, file, _) = contributed();
     let (folder, key) = (format!("{file} texts"), desk.key(MEMBER));

@@ -15,7 +15,7 @@ use serde_json::json;
 use crate::{
     args::{DossierArgs, DossierVerb},
     client::{anchors, session::Session},
-    commands::verify::dossier::read_older,
+    commands::verify::dossier::{read_older, unpacking},
     exit::Exit,
     files::{read_file, replace},
     problem::Problem,
@@ -51,10 +51,11 @@ fn explain(file: &Path, is_script: bool, screen: &mut Screen<'_>) -> Result<Exit
     screen.json(&json!({
         "subject": subject.as_str(), "entries": entries, "script": script, "arguments": command,
     }))?;
+    let unpack = unpacking(file);
     screen.show(&format!(
         "{path} holds {entries} entries of the log, about {subject} and what its records rest on.\n\
          \nEach file in it can be checked by itself:\n\
-         \n  tar -xf {path}\n  (printf '\\0'; cat entries/0000000000000000) | sha256sum    # the ledger's name\n\
+         \n  {unpack}\n  (printf '\\0'; cat entries/0000000000000000) | sha256sum    # the ledger's name\n\
          \nAll of it but the group's rules, with bash, openssl and ssh-keygen alone (exit code 17 if it holds):\n\
          \n  {script} > verify-dossier.sh\n  bash verify-dossier.sh {command}\n\
          \nTake ANCHOR from a printed circular or another channel, and never from the dossier."

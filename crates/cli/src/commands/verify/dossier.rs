@@ -36,6 +36,13 @@ pub fn is_one(path: &Path) -> bool {
     mishap::is_archive_from(path, b"about\0")
 }
 
+/// The command that unpacks a dossier.
+pub fn unpacking(path: &Path) -> String {
+    // GNU tar takes what stands before a colon for another machine, and calls it, unless a slash comes first.
+    let looks_remote = path.to_string_lossy().split('/').next().is_some_and(|first| first.contains(':'));
+    format!("tar -xf {}", if looks_remote { quoted(Path::new(".").join(path)) } else { quoted(path) })
+}
+
 /// The anchor for a dossier: what was typed, or else one of the ledgers that the person trusts.
 pub fn anchor_of(bytes: &[u8], typed: Option<&str>, session: &Session<'_>) -> Result<Option<Digest>, Problem> {
     let founded = Dossier::read(bytes).ok().and_then(|dossier| {
@@ -68,7 +75,7 @@ pub fn verify(
     screen.json(&report.to_json())?;
     screen.show(&report.to_string())?;
     if exit == Exit::Done {
-        screen.next(&format!("tar -xf {}    (each file can be checked by itself)", quoted(&args.dossier)));
+        screen.next(&format!("{}    (each file can be checked by itself)", unpacking(&args.dossier)));
     }
     Ok(exit)
 }
