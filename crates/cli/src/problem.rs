@@ -484,6 +484,9 @@ fn typed_instead(reason: &str) -> Option<&'static str> {
         "no_such_block" => Some("plenary blocks list shows those that there are"),
         "no_such_organization" => Some("plenary organization list shows those that there are"),
         "no_such_record" => Some("plenary records list shows those that there are"),
+        "no_such_subject" => Some(
+            "a subject has a kind and a name, such as deliverable/D1.1; plenary records show tells those of a record",
+        ),
         "no_such_group" => Some("give the group with --group NAME"),
         "no_such_meeting" => Some("plenary meeting list shows those that there are"),
         "no_such_participant" => Some("plenary participants list shows those that there are"),

@@ -92,6 +92,17 @@ fn a_dossier_is_held_to_the_ledger_that_is_trusted() {
 }
 
 #[test]
+fn a_subject_that_is_not_there_is_named() {
+    let (_, desk) = busy();
+    let typed = [("dossier get D1.1", "D1.1"), ("deliverable dossier D9.9", "deliverable/D9.9")];
+    for (line, subject) in typed {
+        let said = desk.fails(line, Exit::NotFound);
+        assert!(said.contains(&format!("subject fg-dlt/{subject}\n")), "{said}");
+        assert!(said.contains("such as deliverable/D1.1"), "{said}");
+    }
+}
+
+#[test]
 fn a_report_says_what_the_records_show() {
     let (memory, desk) = busy();
     object(&memory);

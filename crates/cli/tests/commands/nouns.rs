@@ -162,6 +162,17 @@ fn each_noun_is_listed_and_shown() {
 }
 
 #[test]
+fn a_text_that_is_not_there_is_missed_as_what_was_asked_for() {
+    let (_memory, _, desk) = busy();
+    for noun in ["contribution", "document", "deliverable"] {
+        for id in ["DLT-I-999", "999"] {
+            let told = desk.fails(&format!("{noun} get {id}"), plenary_cli::exit::Exit::NotFound);
+            assert!(told.contains(&format!("no such {noun}\n  do: plenary {noun} list")), "{noun} {id}: {told}");
+        }
+    }
+}
+
+#[test]
 fn lists_are_kept_to_a_meeting() {
     let (_memory, _, desk) = busy();
     for (noun, id) in [("decision", "M1-D001"), ("action", "M1-A001"), ("document", "DLT-O-001")] {

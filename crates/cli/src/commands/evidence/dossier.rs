@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use plenary_core::{
     Digest, Disclosure, Dossier, DossierError, Subject, archive::ARCHIVE_BYTES_MAX, commitment::DISCLOSURE_BYTES_MAX,
 };
-use plenary_rpc::answer;
+use plenary_rpc::{answer, client::ClientError, reason::Reason};
 use plenary_verifier::dossier::{DossierBundle, check_dossier};
 use serde_json::json;
 
@@ -80,7 +80,8 @@ pub fn get(
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
     let older = args.since.as_deref().map(read_older).transpose()?;
-    let answer = fetch(subject, args, older.as_ref().map(|older| older.head.size), session)?;
+    let since = older.as_ref().map(|older| older.head.size);
+    let answer = fetch(subject, args, since, session).map_err(|problem| naming(subject, problem))?;
     let unreadable = |error: DossierError| {
         Problem::not_found(
             format!("the node's dossier cannot be read: {error}"),
@@ -126,6 +127,16 @@ pub fn get(
     screen.say(&format!("dossier    of {subject}: {entries} entries, {chains} chains ({told})"));
     screen.next(&format!("plenary verify dossier {}", quoted(&path)));
     Ok(exit)
+}
+
+/// Adds the subject to a node's word that there is no such one: it is not quite what the person has typed.
+fn naming(subject: &Subject, mut problem: Problem) -> Problem {
+    if let Problem::Node(ClientError::Refused { data, .. }) = &mut problem
+        && data.reason == Reason::NO_SUCH_SUBJECT.as_str()
+    {
+        data.facts.insert("subject".to_owned(), subject.as_str().into());
+    }
+    problem
 }
 
 fn fetch(

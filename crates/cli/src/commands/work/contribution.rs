@@ -44,7 +44,7 @@ pub fn run(verb: &ContributionVerb, session: &Session<'_>, screen: &mut Screen<'
             listing::list(is_asked, session, screen)
         }
         ContributionVerb::Show { id } => listing::show::<Contribution>(id, session, screen),
-        ContributionVerb::Get { id, out } => current_text::get(id, out.as_deref(), session, screen),
+        ContributionVerb::Get { id, out } => current_text::get::<Contribution>(id, out.as_deref(), session, screen),
         ContributionVerb::Dossier { id, args } => {
             dossier::get(&session.subject(&format!("contribution/{id}"))?, args, session, screen)
         }

@@ -12,7 +12,8 @@ use plenary_procedure::{
     record::RecordType,
     values::{Document as File, Label, document},
 };
-use plenary_rpc::answer::{Contribution, Deliverable, Document};
+use plenary_rpc::answer::{Contribution, Deliverable, Document, Named};
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::{
@@ -90,9 +91,27 @@ fn package(body: &Object, manifest: &Digest) -> Option<Vec<File>> {
     packages.find(|files| document::manifest(files) == *manifest)
 }
 
+/// The text with this number, of whatever kind. If there is none, a `T` is said to be missing, as the person meant.
+fn asked_for<T: Named + DeserializeOwned>(id: &str, session: &Session<'_>) -> Result<CurrentText, Problem> {
+    let is_absent = |problem: &Problem| problem.exit() == Exit::NotFound;
+    match CurrentText::of(id, session) {
+        Err(problem) if is_absent(&problem) => {
+            let named = session.id(id)?;
+            let meant = session.remote.ask(async |client| client.noun::<T>(&named).await);
+            Err(meant.err().filter(is_absent).unwrap_or(problem))
+        }
+        found => found,
+    }
+}
+
 /// Fetches the files of a text into a folder; they are named by its number, since other names may be those of people.
-pub fn get(id: &str, folder: Option<&Path>, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let files = CurrentText::of(id, session)?.files(session)?;
+pub fn get<T: Named + DeserializeOwned>(
+    id: &str,
+    folder: Option<&Path>,
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+) -> Result<Exit, Problem> {
+    let files = asked_for::<T>(id, session)?.files(session)?;
     let folder = folder.unwrap_or_else(|| Path::new(""));
     if !folder.as_os_str().is_empty() {
         fs::create_dir_all(folder).map_err(|error| Problem::file(folder, error))?;

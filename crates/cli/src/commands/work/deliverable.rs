@@ -28,7 +28,7 @@ pub fn run(verb: &DeliverableVerb, session: &Session<'_>, screen: &mut Screen<'_
     match verb {
         DeliverableVerb::List => list(session, screen),
         DeliverableVerb::Show { id, objections } => show(id, *objections, session, screen),
-        DeliverableVerb::Get { id, out } => current_text::get(id, out.as_deref(), session, screen),
+        DeliverableVerb::Get { id, out } => current_text::get::<Deliverable>(id, out.as_deref(), session, screen),
         DeliverableVerb::Certificate { id } => certificate(id, session, screen),
         DeliverableVerb::Provenance { id } => {
             answer::show(&PROVENANCE, [("id", session.id(id)?.into())], session, screen)

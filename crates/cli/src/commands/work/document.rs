@@ -42,7 +42,7 @@ pub fn run(verb: &DocumentVerb, session: &Session<'_>, screen: &mut Screen<'_>) 
         DocumentVerb::Get { document, out } if document.starts_with("sha256:") => {
             get(document, out.as_deref(), session, screen)
         }
-        DocumentVerb::Get { document, out } => current_text::get(document, out.as_deref(), session, screen),
+        DocumentVerb::Get { document, out } => current_text::get::<Document>(document, out.as_deref(), session, screen),
         DocumentVerb::Erase(args) => erasure::erase(args, session, screen),
     }
 }
