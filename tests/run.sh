@@ -8,6 +8,10 @@ set -euo pipefail
 # With many cores, the tests that run at once in one program need more open files than a login begins with.
 ulimit -Sn hard
 
+# Where a proxy is set, curl would ask it for the tests' own nodes. Packages are still fetched through it.
+direct=${no_proxy:-${NO_PROXY:-}}
+[[ "$direct" == '*' ]] || export no_proxy="localhost,127.0.0.1${direct:+,$direct}"
+
 # None of these may have a deadline: they can be kept waiting for minutes.
 COMPUTING=(dictionary dossiers exploration receipts simulation)
 

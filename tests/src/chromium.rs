@@ -20,7 +20,7 @@ const PATIENCE: Duration = Duration::from_secs(180);
 /// Standard input and output become the descriptors that the browser reads and writes.
 const START: &str = "exec chromium --headless --remote-debugging-pipe --no-sandbox --disable-gpu --disable-quic \
     --disable-dev-shm-usage --no-first-run --disable-background-networking --disable-component-update --disable-sync \
-    --host-resolver-rules='MAP plain.example 127.0.0.1' \
+    --no-proxy-server --host-resolver-rules='MAP plain.example 127.0.0.1' \
     --user-data-dir=\"$1\" about:blank 3<&0 4>&1 0</dev/null 1>/dev/null";
 
 /// One browser with one page.

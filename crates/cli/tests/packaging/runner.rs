@@ -11,6 +11,23 @@ const MANY_FILES: &str = r#"
     #[test] fn files() { drop([(); 1500].map(|()| std::fs::File::open("Cargo.toml").unwrap())) }
 "#;
 
+/// A test that asks a server of its own with curl, and finds that what else goes without the proxy still does.
+const OWN_SERVER: &str = r#"
+    #[test] fn curl() {
+        use std::io::{Read, Write};
+        let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let port = server.local_addr().unwrap().port();
+        std::thread::spawn(move || for mut caller in server.incoming().map(Result::unwrap) {
+            caller.read(&mut [0; 4096]).unwrap();
+            caller.write_all(b"HTTP/1.0 200 OK\r\n\r\n").unwrap();
+        });
+        for host in ["localhost", "127.0.0.1"] {
+            assert!(std::process::Command::new("curl").arg(format!("{host}:{port}")).status().unwrap().success());
+        }
+        assert!(std::env::var("no_proxy").unwrap().ends_with(",packages.example"));
+    }
+"#;
+
 #[test]
 fn each_test_runs_once_and_any_failure_counts() {
     let folder = tempfile::tempdir().unwrap();
@@ -20,6 +37,7 @@ fn each_test_runs_once_and_any_failure_counts() {
     write("Cargo.lock", "version = 4\n\n[[package]]\nname = \"few\"\nversion = \"1.0.0\"\n");
     write("src/lib.rs", "/// ```\n/// few::example();\n/// ```\npub fn example() {}");
     write("tests/files.rs", MANY_FILES);
+    write("tests/curl.rs", OWN_SERVER);
     for name in PROGRAMS {
         let test = format!(r#"#[test] fn {name}() {{ assert_ne!(std::env::var("FAILING").unwrap(), "{name}") }}"#);
         write(&format!("tests/{name}.rs"), &test);
@@ -28,11 +46,12 @@ fn each_test_runs_once_and_any_failure_counts() {
         let mut script = Command::new("prlimit");
         script.args(["--nofile=1024:", "bash"]);
         script.arg(root().join("tests/run.sh")).current_dir(folder.path()).env("FAILING", failing);
-        script.env_remove("CARGO_BUILD_BUILD_DIR");
+        script.env_remove("CARGO_BUILD_BUILD_DIR").env_remove("no_proxy").env("NO_PROXY", "packages.example");
+        script.env("http_proxy", "no-such-kind://localhost");
         let output = script.env("CARGO_TARGET_DIR", folder.path().join("target")).output().unwrap();
         let said = said(&output);
         assert_eq!(output.status.success(), failing == "none", "{said}");
-        for name in PROGRAMS.into_iter().chain(["files", "src/lib.rs - example (line 1)"]) {
+        for name in PROGRAMS.into_iter().chain(["files", "curl", "src/lib.rs - example (line 1)"]) {
             let result = if name == failing { "FAILED" } else { "ok" };
             assert_eq!(said.matches(&format!("test {name} ... {result}")).count(), 1, "{name}: {said}");
         }
