@@ -34,6 +34,7 @@ use crate::{
 pub mod bench;
 pub mod demo;
 pub mod edition;
+pub mod folder;
 pub mod network;
 pub mod ports;
 
@@ -79,7 +80,8 @@ pub fn run(args: &TestnetArgs, options: &Options, machine: &Machine, screen: &mu
             // What is deleted is named, or the usual folder: never whichever was started last.
             let network = Testnet::open(&home_of(options, machine)?)?;
             if !yes {
-                let question = format!("delete {} and everything recorded in it?", network.home().display());
+                let question =
+                    format!("delete the network in {} and everything recorded in it?", network.home().display());
                 screen.confirm(&question, !options.no_input, "nothing was deleted")?;
             }
             reset(network, screen)
@@ -231,8 +233,11 @@ fn stop(network: &Testnet, names: &[String], screen: &mut Screen<'_>) -> Result<
 fn reset(network: Testnet, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     runtime()?.block_on(network.stop(network.names()))?;
     let home = network.home().to_path_buf();
-    network.reset()?;
-    screen.say(&format!("deleted {} and everything recorded in it", home.display()));
+    let is_gone = network.reset()?;
+    screen.say(&format!("deleted the network in {} and everything recorded in it", home.display()));
+    if !is_gone {
+        screen.say("the folder stays, with the files that the network did not make");
+    }
     screen.json(&json!({ "deleted": home.display().to_string() }))?;
     screen.done(&format!("plenary testnet up --home {}", quoted(&home)))
 }

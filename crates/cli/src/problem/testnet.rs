@@ -24,9 +24,20 @@ pub enum TestnetProblem {
         /// The names that there are.
         known: String,
     },
-    /// The folder has nodes, and is no network.
-    #[error("{home} holds nodes, and no network\n  do: give another folder with --home, or move this one away", home = quoted(home))]
+    /// The folder has something under a name that a network takes for its own, and is no network.
+    #[error("{home} holds {name}, and no network\n  do: give another folder with --home, or move this one away", home = quoted(home))]
     NoNetwork {
+        /// The folder.
+        home: PathBuf,
+        /// The name.
+        name: &'static str,
+    },
+    /// The folder belongs to something that is not for trials.
+    #[error(
+        "{} is a node's home, a backup or a receipt, and no network for trials\n  do: correct --home, or leave it out",
+        quoted(home)
+    )]
+    OfAnother {
         /// The folder.
         home: PathBuf,
     },
@@ -90,7 +101,7 @@ impl TestnetProblem {
     /// The exit code.
     pub fn exit(&self) -> Exit {
         match self {
-            Self::Absent { .. } | Self::NoSuchNode { .. } => Exit::NotFound,
+            Self::Absent { .. } | Self::OfAnother { .. } | Self::NoSuchNode { .. } => Exit::NotFound,
             Self::NoNetwork { .. } | Self::Playing { .. } | Self::OtherHistory { .. } | Self::PortTaken { .. } => {
                 Exit::Conflict
             }

@@ -98,10 +98,11 @@ impl ReceiptFolder {
     /// Writes the changes of validators in place of those of an earlier receipt.
     fn write_epochs(&self, changes: &[Change]) -> Result<(), Problem> {
         let folder = self.0.join(EPOCHS);
-        if folder.is_dir() {
-            fs::remove_dir_all(&folder).map_err(|error| Problem::file(&folder, error))?;
-        }
-        if !changes.is_empty() {
+        self.halves().try_for_each(|path| fs::remove_file(&path).map_err(|error| Problem::file(&path, error)))?;
+        if changes.is_empty() {
+            // It stays if somebody keeps files of their own in it.
+            drop(fs::remove_dir(&folder));
+        } else {
             make_folder(&folder)?;
         }
         for (number, change) in (1_u32..).zip(changes) {
@@ -113,14 +114,19 @@ impl ReceiptFolder {
 
     /// The changes of validators; a gap among them is a file that is missing.
     pub fn epochs(&self) -> Result<Vec<ProvenEntry>, Problem> {
-        let is_half = |name: &String| {
+        let half = |number, kind| self.read(&format!("{EPOCHS}/{number:04}.{kind}"));
+        let changes = self.halves().count().div_ceil(2);
+        (1..=changes).map(|number| Ok((half(number, "entry")?, half(number, "proof")?))).collect()
+    }
+
+    /// The files of the changes of validators, two for each.
+    fn halves(&self) -> impl Iterator<Item = PathBuf> {
+        let is_half = |name: &str| {
             let number = name.strip_suffix(".entry").or_else(|| name.strip_suffix(".proof"));
             number.is_some_and(|number| number.len() == 4 && number.bytes().all(|digit| digit.is_ascii_digit()))
         };
         let files = fs::read_dir(self.0.join(EPOCHS)).into_iter().flatten().flatten();
-        let halves = files.filter_map(|file| file.file_name().into_string().ok()).filter(is_half).count();
-        let half = |number, kind| self.read(&format!("{EPOCHS}/{number:04}.{kind}"));
-        (1..=halves.div_ceil(2)).map(|number| Ok((half(number, "entry")?, half(number, "proof")?))).collect()
+        files.filter(move |file| file.file_name().to_str().is_some_and(is_half)).map(|file| file.path())
     }
 
     /// Unpacks a receipt that came as one archive, as a node's pages give it; none if `bytes` are no such archive.
@@ -206,6 +212,20 @@ mod tests {
     use plenary_rpc::json::Number;
 
     use super::*;
+
+    #[test]
+    fn a_receipt_replaces_the_changes_of_an_earlier_one_and_nothing_else() {
+        let folder = tempfile::tempdir().unwrap();
+        let receipt = ReceiptFolder::at(folder.path().to_path_buf());
+        let change = || Change { entry: "entry".to_owned(), proof: "proof".to_owned() };
+        receipt.write_epochs(&[change(), change()]).unwrap();
+        let notes = folder.path().join("epochs/notes.txt");
+        fs::write(&notes, "an auditor's own").unwrap();
+        for changes in [vec![change()], vec![]] {
+            receipt.write_epochs(&changes).unwrap();
+            assert_eq!((receipt.epochs().unwrap().len(), notes.exists()), (changes.len(), true));
+        }
+    }
 
     #[test]
     fn a_file_without_an_end_is_refused() {

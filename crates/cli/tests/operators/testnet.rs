@@ -75,6 +75,29 @@ fn a_network_is_started_stopped_and_deleted() {
 }
 
 #[test]
+fn a_network_for_trials_neither_takes_nor_deletes_what_is_not_its_own() {
+    let machine = Machine::new();
+    fs::create_dir_all(machine.path("mine/documents")).unwrap();
+    assert!(machine.fails("testnet up --home mine", 7).contains("holds documents, and no network"));
+    fs::rename(machine.path("mine/documents"), machine.path("mine/papers")).unwrap();
+    machine.must("testnet up --bare --validators 1 --home mine");
+    machine.must("testnet down --home mine");
+    machine.must("backup create backup --home mine/nodes/secretariat");
+    machine.must("init --home new --name operator-d --org operator-d");
+    for (folder, file) in [("mine/nodes/secretariat", "keys"), ("backup", "ledger"), ("new", "keys")] {
+        for command in ["testnet reset --yes", "testnet up", "demo --exit"] {
+            let told = machine.fails(&format!("{command} --home {folder}"), 5);
+            assert!(told.contains("no network for trials") && machine.path(folder).join(file).exists(), "{told}");
+        }
+    }
+    fs::create_dir_all(machine.path("other/data")).unwrap();
+    assert!(machine.fails("node refetch --home other", 5).contains("there is no ledger"));
+    assert!(machine.must("testnet reset --yes --home mine").talk.contains("the folder stays"));
+    let left: Vec<_> = fs::read_dir(machine.path("mine")).unwrap().map(|file| file.unwrap().file_name()).collect();
+    assert_eq!(left, ["papers"]);
+}
+
+#[test]
 fn taken_ports_are_replaced_and_said() {
     let machine = Machine::new();
     machine.must("testnet up --validators 2");

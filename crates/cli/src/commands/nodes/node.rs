@@ -44,7 +44,7 @@ pub fn run(verb: &NodeVerb, options: &Options, machine: &Machine, screen: &mut S
 
 /// Puts the ledger aside; keys, journal and documents stay.
 fn refetch(home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    if !home.data().exists() {
+    if !home.data().exists() || !home.genesis().exists() {
         return Err(Problem::not_found(
             format!("there is no ledger in {}", home.data().display()),
             "start the node: it gets the ledger from the others",

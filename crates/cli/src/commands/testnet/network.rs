@@ -7,8 +7,7 @@
 //! ```
 
 use std::{
-    fs::{self, File, OpenOptions},
-    io,
+    fs::{self, OpenOptions},
     path::{Path, PathBuf},
     process::{Command, Stdio},
     time::Duration,
@@ -31,7 +30,10 @@ use crate::{
             founding::{self, Foundation, Request},
             keys::{new_key, new_keys},
         },
-        testnet::ports::{self, Ports},
+        testnet::{
+            folder::{self, io_of},
+            ports::{self, Ports},
+        },
     },
     problem::{Problem, TestnetProblem},
 };
@@ -88,6 +90,9 @@ pub enum Process {
 impl Testnet {
     /// Opens the network in `home`.
     pub fn open(home: &Path) -> Result<Self, Problem> {
+        if folder::is_another_s(home) {
+            return Err(TestnetProblem::OfAnother { home: home.to_path_buf() }.into());
+        }
         let absent = |_| TestnetProblem::Absent { home: home.to_path_buf() };
         let line = fs::read(home.join("genesis")).map_err(absent)?;
         let genesis = Genesis::from_line(&line).map_err(|error| TestnetProblem::Founding(error.to_string()))?;
@@ -99,7 +104,7 @@ impl Testnet {
     /// Founds a network in `home`: keys, genesis line, and a home for each node.
     pub fn found(home: &Path, founding: &Founding<'_>) -> Result<Self, Problem> {
         let wrong = |what: &str| Problem::from(TestnetProblem::Founding(what.to_owned()));
-        begin(home)?;
+        folder::begin(home)?;
         let mut authorities = Vec::new();
         for (founder, role) in FOUNDERS {
             let key = person(home, founder)?;
@@ -135,7 +140,7 @@ impl Testnet {
         network.assign_ports()?;
         // Written last: a network whose founding was interrupted is not taken for a whole one.
         Home::new(home).write(&home.join("genesis"), &line)?;
-        fs::remove_file(home.join(FOUNDING)).map_err(io_of(home))?;
+        folder::finish(home)?;
         Ok(network)
     }
 
@@ -304,9 +309,9 @@ impl Testnet {
         Ok(())
     }
 
-    /// Deletes the network, which must not run.
-    pub fn reset(self) -> Result<(), Problem> {
-        fs::remove_dir_all(&self.home).map_err(io_of(&self.home))
+    /// Deletes the network, which must not run; whether its folder is gone too, since it held nothing else.
+    pub fn reset(self) -> Result<bool, Problem> {
+        folder::clear(&self.home)
     }
 
     /// Where a node's output goes, and its last lines, at most `limit`.
@@ -343,27 +348,6 @@ impl Testnet {
 
 /// The most lines that an error at the end of a log has.
 const ERROR_LINES: usize = 4;
-
-/// The file that marks a network whose founding is not finished.
-const FOUNDING: &str = "founding";
-
-/// Marks the folder, and removes what an interrupted founding has left there.
-fn begin(home: &Path) -> Result<(), Problem> {
-    let (mark, nodes) = (home.join(FOUNDING), home.join("nodes"));
-    if nodes.exists() {
-        if !mark.exists() {
-            return Err(TestnetProblem::NoNetwork { home: home.to_path_buf() }.into());
-        }
-        fs::remove_dir_all(&nodes).map_err(io_of(&nodes))?;
-    }
-    fs::create_dir_all(home).map_err(io_of(home))?;
-    File::create(&mark).map(drop).map_err(io_of(&mark))
-}
-
-fn io_of(what: &Path) -> impl FnOnce(io::Error) -> Problem {
-    let what = what.display().to_string();
-    move |error| TestnetProblem::Io { what, error }.into()
-}
 
 fn person(home: &Path, name: &str) -> Result<SigningKey, Problem> {
     let folder = home.join("people");
