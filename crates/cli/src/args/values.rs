@@ -9,9 +9,9 @@ use serde::de::DeserializeOwned;
 
 use crate::problem::Problem;
 
-/// Reads a value that has one spelling; `what` names it in the error.
+/// Reads a value that has one spelling, without the blanks that were pasted with it; `what` names it in the error.
 pub fn parse<T: Spelled>(what: &str, text: &str) -> Result<T, Problem> {
-    T::read(&saved::composed(text))
+    T::read(saved::composed(text).trim())
         .ok_or_else(|| Problem::usage(format!("{what} is {text:?}"), format!("give {}", T::FORM)))
 }
 

@@ -71,6 +71,9 @@ pub fn check(record_type: RecordType, body: &Object) -> Result<(), Problem> {
     };
     let field = body.keys().find(is_it).cloned();
     let Fault { code, mut data } = Fault::from(refusal);
+    if data.message.ends_with("expected struct Document") {
+        r#"give a file as { file = "report.pdf" }"#.clone_into(&mut data.remedy);
+    }
     data.facts.extend(field.map(|name| ("field".to_owned(), name.into())));
     Err(ClientError::Refused { code, data }.into())
 }

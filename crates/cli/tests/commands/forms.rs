@@ -99,6 +99,8 @@ fn a_form_is_read_checked_and_shown_before_anything_is_signed() {
     assert!(
         refused("id = \"WG2\"\ntitle = \"T\"\nterms = { file = \"none.pdf\" }\n", Exit::NotFound).contains("none.pdf")
     );
+    let told = refused("id = \"WG2\"\ntitle = \"T\"\nterms = \"terms.pdf\"\n", Exit::Refused);
+    assert!(told.contains("field terms") && told.contains("do: give a file as { file ="), "{told}");
     desk.fails("wg create nothing.toml", Exit::NotFound);
 }
 
