@@ -6,7 +6,7 @@ use std::{
 };
 
 use plenary_core::{Digest, PartialRecord, Record, RecordFile, Signer};
-use plenary_procedure::record::{Capacity, RecordType};
+use plenary_procedure::record::{RecordType, Signing};
 use plenary_rpc::{
     answer::{Submission, SubmissionState},
     client::ClientError,
@@ -59,29 +59,29 @@ impl FollowUp {
     }
 }
 
-/// The one signer of a record, with their key.
+/// Who begins a record of the group: their key, and all its signers.
 pub struct Author {
     key: KeyFile,
-    signer: Signer,
+    record_type: RecordType,
+    signers: Vec<Signer>,
 }
 
 impl Author {
-    /// The holder of the person's key: in the role that was named, or else in `usual`.
-    pub fn find(usual: Capacity, session: &Session<'_>) -> Result<Self, Problem> {
+    /// The holder of the person's key: in the role that was named, or else as the first of `usual` if they can.
+    pub fn find(record_type: RecordType, usual: Signing, session: &Session<'_>) -> Result<Self, Problem> {
         let key = session.key()?;
-        let signer = identity::signer(session, &key, usual)?;
-        Ok(Self { key, signer })
+        let signers = signers::of_command(record_type, usual, &key, session)?;
+        Ok(Self { key, record_type, signers })
     }
 
-    /// Signs and sends a record of the group.
+    /// Signs the record, and sends it or passes it on.
     pub fn send<T: Serialize>(
         self,
-        record_type: RecordType,
         body: &T,
         follow_up: &FollowUp,
         (session, screen): (&Session<'_>, &mut Screen<'_>),
     ) -> Result<Exit, Problem> {
-        let draft = Draft::new(record_type, session.group()?, body, vec![self.signer])?;
+        let draft = Draft::new(self.record_type, session.group()?, body, self.signers)?;
         send(session, screen, &self.key, &draft, follow_up)
     }
 }

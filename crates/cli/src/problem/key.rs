@@ -68,8 +68,8 @@ pub enum KeyProblem {
         /// The key's fingerprint.
         fingerprint: String,
     },
-    /// The holder of the key has no role that signs records of the type.
-    #[error("who holds this key signs no record {record_type}")]
+    /// The holder of the key has no role that signs records of the type, or none that signs first.
+    #[error("who holds this key cannot begin a record {record_type}")]
     NoRole {
         /// The type.
         record_type: RecordType,
@@ -118,7 +118,7 @@ impl KeyProblem {
                 rule: Some(rules::L04.cite()),
                 ..Explanation::new(
                     format!("it is signed by {signers}"),
-                    "let one of them sign, or say in which role the key signs with --as ROLE --who ID",
+                    "let one of them sign, of several the one named first, or say in which role the key signs with --as ROLE --who ID",
                 )
             },
             Self::NoRandom => Explanation::remedy("try again; if it stays so, the machine is not sound"),

@@ -5,36 +5,18 @@ use plenary_procedure::record::Capacity;
 use plenary_rpc::answer::{Organization, Participant};
 
 use crate::{
-    client::{keyfile::KeyFile, session::Session},
+    client::session::Session,
     problem::{KeyProblem, Problem},
 };
 
-/// The signer of a record: in the role that was named or else in `usual`.
-///
-/// The key tells who that is: the genesis line names the authorities'
-/// keys, and the group's list those of participants.
-pub fn signer(session: &Session<'_>, key: &KeyFile, usual: Capacity) -> Result<Signer, Problem> {
-    let capacity = session.settings.role.unwrap_or(usual);
-    let who = match &session.settings.who {
-        Some(who) => who.clone(),
-        None => find(session, capacity, key.public())?.ok_or_else(|| unknown(session, key.public()))?,
-    };
-    as_signer(capacity, who)
-}
+/// As what the ledger can know the holder of a key.
+pub const KINDS: [Capacity; 4] =
+    [Capacity::Participant, Capacity::Secretariat, Capacity::Parent, Capacity::Organization];
 
 /// A signer in a role.
 pub fn as_signer(capacity: Capacity, who: Name) -> Result<Signer, Problem> {
     let role = Name::parse(capacity.as_str()).ok_or(Problem::Defect("a role's word is no name"))?;
     Ok(Signer { role, who })
-}
-
-/// The group's secretariat as a signer.
-pub fn secretariat(session: &Session<'_>) -> Result<Signer, Problem> {
-    let named = authorities(session, Capacity::Secretariat, Some(session.group()?))?;
-    let who = named.into_iter().next().ok_or_else(|| {
-        Problem::not_found("the genesis line names no secretariat", "ask the parent group which organisation it is")
-    })?;
-    as_signer(Capacity::Secretariat, who)
 }
 
 /// The secretariat or the parent of a group, or those that the genesis line names.
@@ -66,6 +48,8 @@ pub fn unknown(session: &Session<'_>, key: &MemberKey) -> Problem {
 }
 
 /// The holder of the key, named as a signer in this role; whether they hold the role is not checked.
+///
+/// The genesis line names the authorities' keys, and the group's list those of participants.
 pub fn find(session: &Session<'_>, capacity: Capacity, key: &MemberKey) -> Result<Option<Name>, Problem> {
     match capacity {
         Capacity::Parent | Capacity::Secretariat => authority(session, capacity, key),

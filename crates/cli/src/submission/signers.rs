@@ -56,27 +56,68 @@ pub fn signers(
             sets.sort_by_key(|set| set.first() == Some(&Capacity::Organization));
         }
     }
-    let mut is_known = false;
-    for set in &sets {
+    begun(request, &sets, key, session)?.ok_or_else(|| nobody(request, &sets, key, session))
+}
+
+/// The signers of a record of the group that has a command of its own, which `usual` sign as a rule.
+///
+/// Whoever cannot sign in that role signs in another one of the type that needs as many signatures: an acting chair,
+/// a vice-chair, an organisation.
+pub fn of_command(
+    record_type: RecordType,
+    usual: Signing,
+    key: &KeyFile,
+    session: &Session<'_>,
+) -> Result<Vec<Signer>, Problem> {
+    let request = SigningRequest { record_type, group: Some(session.group()?), body: &Object::new(), others: vec![] };
+    let instead = record_type.signing_in(Edition::One).filter(|set| set.len() == usual.len() && *set != usual);
+    let sets: Vec<Signing> = [usual].into_iter().chain(instead).collect();
+    let (role, who) = (session.settings.role, session.settings.who.clone());
+    if role.is_none()
+        && who.is_none()
+        && let Some(signers) = begun(&request, &sets, Some(key), session)?
+    {
+        return Ok(signers);
+    }
+    // What was named is not corrected, and of a role that somebody lacks the ledger says more than is known here.
+    let role = role.or_else(|| usual.first().copied()).ok_or(Problem::Defect("a record is signed by nobody"))?;
+    let who = match who {
+        Some(who) => who,
+        None => find(&request, role, key, session)?.ok_or_else(|| nobody(&request, &sets, Some(key), session))?,
+    };
+    complete(&request, usual, as_signer(role, who)?, session)
+}
+
+/// The signers of the first set that can be begun.
+fn begun(
+    request: &SigningRequest<'_>,
+    sets: &[Signing],
+    key: Option<&KeyFile>,
+    session: &Session<'_>,
+) -> Result<Option<Vec<Signer>>, Problem> {
+    for set in sets {
         let Some(needed) = set.first().copied() else { continue };
         let first = match (&session.settings.who, key) {
             (Some(who), _) => named(request, needed, who, session)?,
             (None, Some(key)) => match find(request, needed, key, session)? {
-                Some(who) => {
-                    is_known = true;
-                    in_role(request, needed, who, session)?
-                }
+                Some(who) => in_role(request, needed, who, session)?,
                 None => None,
             },
             (None, None) => Some(given_or_only(request, needed, session)?),
         };
         if let Some(first) = first {
-            return complete(request, set, first, session);
+            return complete(request, set, first, session).map(Some);
         }
     }
+    Ok(None)
+}
+
+/// Why no set can be begun: the ledger knows the key in no role at all, or in none of theirs.
+fn nobody(request: &SigningRequest<'_>, sets: &[Signing], key: Option<&KeyFile>, session: &Session<'_>) -> Problem {
+    let is_known = |key| identity::KINDS.iter().any(|kind| matches!(find(request, *kind, key, session), Ok(Some(_))));
     match key {
-        Some(key) if session.settings.who.is_none() && !is_known => Err(identity::unknown(session, key.public())),
-        Some(_) | None => Err(KeyProblem::NoRole { record_type: request.record_type, signers: describe(&sets) }.into()),
+        Some(key) if session.settings.who.is_none() && !is_known(key) => identity::unknown(session, key.public()),
+        Some(_) | None => KeyProblem::NoRole { record_type: request.record_type, signers: describe(sets) }.into(),
     }
 }
 

@@ -13,7 +13,7 @@ use std::{
 
 use plenary_core::{Digest, Object, Record};
 use plenary_procedure::{
-    record::{Capacity, RecordType},
+    record::RecordType,
     values::{Pid, document},
 };
 use plenary_rpc::client::{
@@ -203,7 +203,7 @@ pub fn ask<T>(
 pub fn reader(session: &Session<'_>) -> Result<String, Problem> {
     let key = session.key()?;
     let mut who = session.settings.who.clone();
-    for capacity in [Capacity::Participant, Capacity::Secretariat, Capacity::Parent, Capacity::Organization] {
+    for capacity in identity::KINDS {
         if who.is_none() {
             who = identity::find(session, capacity, key.public())?;
         }

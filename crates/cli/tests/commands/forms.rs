@@ -18,10 +18,10 @@ pub(crate) fn opening() -> plenary_core::time::Moment {
     moment("2017-10-17T08:00:00Z")
 }
 
-const VICE: &str = "0000000000000000000000000000000d";
+pub(crate) const VICE: &str = "0000000000000000000000000000000d";
 
 /// Enrols a vice-chair and puts her in office.
-fn vice_chair(memory: &Node) {
+pub(crate) fn vice_chair(memory: &Node) {
     let key = plenary_core::signature::MemberKey::of(&secret(VICE)).to_string();
     memory.record(
         "participant.enroll",

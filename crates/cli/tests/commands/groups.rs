@@ -12,10 +12,13 @@ use crate::{
 };
 
 /// A participant of the second group.
-const OTHER: &str = "0000000000000000000000000000000b";
+pub(crate) const OTHER: &str = "0000000000000000000000000000000b";
+
+/// The one who chairs it with them.
+pub(crate) const CO_CHAIR: &str = "0000000000000000000000000000000e";
 
 /// A second, synthetic group: two co-chairs who sign together, vice-chairs by the parent, twelve months.
-fn found_another(memory: &Node) {
+pub(crate) fn found_another(memory: &Node) {
     let parent = [("parent", "tsag")];
     let ruleset = json!({ "title": "Terms of an example", "edition": "2017", "document": document("terms-x"),
         "parameters": { "contribution_days": 10, "notice_days": 28, "registration_days": 7, "entry_days": 3,
@@ -26,7 +29,7 @@ fn found_another(memory: &Node) {
     let establish = json!({ "title": "An example", "prefix": "EX", "secretariat": "tsb", "zone": zone,
         "ruleset": ruleset.to_string(), "decision": { "meeting": "TSAG, Geneva", "from": "2017-05-01", "to": "2017-05-04" } });
     memory.record_of(("fg-x", "group.establish"), &parent, "2017-05-24T11:00:00Z", establish);
-    let chairs = [OTHER, "0000000000000000000000000000000e"];
+    let chairs = [OTHER, CO_CHAIR];
     for pid in chairs {
         let enroll = json!({ "pid": pid, "key": MemberKey::of(&secret(pid)).to_string(), "country": "CN",
             "category": "non-member", "commitments": {}, "privacy_notice": document("notice")["digest"] });

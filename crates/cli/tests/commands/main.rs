@@ -22,6 +22,7 @@ mod pasted;
 mod programs;
 mod review;
 mod rewriting;
+mod signers;
 mod vault;
 mod witness;
 

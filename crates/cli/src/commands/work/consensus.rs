@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use plenary_core::{Moment, Signer};
+use plenary_core::Moment;
 use plenary_input::timezone;
 use plenary_procedure::{
     deliverable::{
@@ -13,7 +13,7 @@ use plenary_procedure::{
     },
     group::GroupEstablish,
     parent::transmission::Transmit,
-    record::{Capacity, RecordType},
+    record::{Capacity, RecordType, Signing},
     state::{Basis, CallMode, Issue, PositionValue, deliverable::Disposition},
     values::{Label, Number, Text},
 };
@@ -29,8 +29,12 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    submission::{self, Author, FollowUp, document, draft::Draft, identity, review},
+    submission::{Author, FollowUp, document, review},
 };
+
+const PARTICIPANT: Signing = &[Capacity::Participant];
+const CHAIR: Signing = &[Capacity::Chair];
+const CHAIR_AND_SECRETARIAT: Signing = &[Capacity::Chair, Capacity::Secretariat];
 
 /// A deliverable as it stands.
 pub fn fetch(id: &str, session: &Session<'_>) -> Result<Deliverable, Problem> {
@@ -63,7 +67,7 @@ pub fn open_call(args: &CallArgs, session: &Session<'_>, screen: &mut Screen<'_>
         question: document::read_optional(args.question.as_deref(), session, screen)?,
     };
     screen.say(&format!("the call runs until {}", body.closes));
-    send_alone(RecordType::CALL_OPEN, Capacity::Chair, (&args.id, &body), (session, screen))
+    send(RecordType::CALL_OPEN, CHAIR, (&args.id, &body), (session, screen))
 }
 
 /// Raises an objection, with its reasons.
@@ -82,7 +86,7 @@ pub fn object(args: &ObjectArgs, session: &Session<'_>, screen: &mut Screen<'_>)
     }
     screen.say(&format!("{} cannot be concluded while the objection is open", args.id));
     let next = FollowUp::then("plenary deliverable withdraw {number}    (yours alone, when you are satisfied)");
-    Author::find(Capacity::Participant, session)?.send(RecordType::OBJECTION_RAISE, &body, &next, (session, screen))
+    Author::find(RecordType::OBJECTION_RAISE, PARTICIPANT, session)?.send(&body, &next, (session, screen))
 }
 
 /// Withdraws, answers or disposes of an objection.
@@ -93,12 +97,7 @@ pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Sc
     match verb {
         ObjectionVerb::Withdraw { objection, satisfied_by } => {
             let body = ObjectionWithdraw { objection: number(objection)?, satisfied_by: *satisfied_by };
-            send_alone(
-                RecordType::OBJECTION_WITHDRAW,
-                Capacity::Participant,
-                (&of(objection), &body),
-                (session, screen),
-            )
+            send(RecordType::OBJECTION_WITHDRAW, PARTICIPANT, (&of(objection), &body), (session, screen))
         }
         ObjectionVerb::Reply { objection, file, change, answer_by } => {
             let time = |time: &String| parse("--answer-by", time).map(Text);
@@ -109,8 +108,8 @@ pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Sc
                 answer_by: answer_by.as_ref().map(time).transpose()?,
             };
             // Only the chair asks for an answer.
-            let usual = if answer_by.is_some() { Capacity::Chair } else { Capacity::Participant };
-            send_alone(RecordType::OBJECTION_RESPOND, usual, (&of(objection), &body), (session, screen))
+            let usual = if answer_by.is_some() { CHAIR } else { PARTICIPANT };
+            send(RecordType::OBJECTION_RESPOND, usual, (&of(objection), &body), (session, screen))
         }
         ObjectionVerb::Dispose { objection, disposition, reason } => {
             let body = ObjectionDispose {
@@ -118,7 +117,7 @@ pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Sc
                 disposition: parse_word::<Disposition>("--as-being", disposition)?,
                 reason: document::read(reason, session, screen)?,
             };
-            send_alone(RecordType::OBJECTION_DISPOSE, Capacity::Chair, (&of(objection), &body), (session, screen))
+            send(RecordType::OBJECTION_DISPOSE, CHAIR, (&of(objection), &body), (session, screen))
         }
     }
 }
@@ -140,7 +139,7 @@ pub fn conclude(args: &ConcludeArgs, session: &Session<'_>, screen: &mut Screen<
         statement: document::read(&args.statement, session, screen)?,
         reservations: document::read_optional(args.reservations.as_deref(), session, screen)?,
     };
-    send_with_secretariat(RecordType::DETERMINE, (&args.id, &body), (session, screen))
+    send(RecordType::DETERMINE, CHAIR_AND_SECRETARIAT, (&args.id, &body), (session, screen))
 }
 
 /// Supports the text that is called, perhaps with a reservation.
@@ -153,13 +152,13 @@ pub fn support(
     let text = document::read_optional(reservation, session, screen)?;
     let value = if text.is_some() { PositionValue::Reservation } else { PositionValue::Support };
     let body = Position { call: called(id, session)?, value, text };
-    send_alone(RecordType::POSITION, Capacity::Participant, (id, &body), (session, screen))
+    send(RecordType::POSITION, PARTICIPANT, (id, &body), (session, screen))
 }
 
 /// Takes no side in the call.
 pub fn abstain(id: &str, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let body = Position { call: called(id, session)?, value: PositionValue::Abstain, text: None };
-    send_alone(RecordType::POSITION, Capacity::Participant, (id, &body), (session, screen))
+    send(RecordType::POSITION, PARTICIPANT, (id, &body), (session, screen))
 }
 
 /// Records as the chair that the patent question was asked in the call.
@@ -171,7 +170,7 @@ pub fn ask_patents(
 ) -> Result<Exit, Problem> {
     let call = Some(called(id, session)?);
     let body = IprCall { meeting: None, call, affirmative, answers: Vec::new() };
-    send_alone(RecordType::IPR_CALL, Capacity::Chair, (id, &body), (session, screen))
+    send(RecordType::IPR_CALL, CHAIR, (id, &body), (session, screen))
 }
 
 /// Closes a call whose time is over, or as the chair one that was put in the room.
@@ -179,8 +178,8 @@ pub fn close_call(id: &str, session: &Session<'_>, screen: &mut Screen<'_>) -> R
     let body = CallClose { call: called(id, session)? };
     let is_in_the_room =
         fetch(id, session)?.call.is_some_and(|call| call.mode == "meeting" && session.machine.now() <= call.closes.0);
-    let usual = if is_in_the_room { Capacity::Chair } else { Capacity::Participant };
-    send_alone(RecordType::CALL_CLOSE, usual, (id, &body), (session, screen))
+    let usual = if is_in_the_room { CHAIR } else { PARTICIPANT };
+    send(RecordType::CALL_CLOSE, usual, (id, &body), (session, screen))
 }
 
 /// Sends approved deliverables to the parent group.
@@ -193,7 +192,7 @@ pub fn transmit(args: &TransmitArgs, session: &Session<'_>, screen: &mut Screen<
         document: args.document.as_deref().map(|name| parse("--document", name).map(Text)).transpose()?,
     };
     let first = args.ids.first().map(String::as_str).unwrap_or_default();
-    send_with_secretariat(RecordType::TRANSMIT, (first, &body), (session, screen))
+    send(RecordType::TRANSMIT, CHAIR_AND_SECRETARIAT, (first, &body), (session, screen))
 }
 
 /// The number of the latest call on a deliverable.
@@ -223,29 +222,13 @@ fn end_of_day(session: &Session<'_>, days: u32) -> Result<Moment, Problem> {
     end.ok_or_else(|| Problem::usage("the day lies too far in the future", "give fewer days"))
 }
 
-/// Sends a record about a deliverable that one person signs.
-fn send_alone<T: Serialize>(
+/// Sends a record about a deliverable, which `usual` sign as a rule.
+fn send<T: Serialize>(
     record_type: RecordType,
-    usual: Capacity,
+    usual: Signing,
     (id, body): (&str, &T),
     (session, screen): (&Session<'_>, &mut Screen<'_>),
 ) -> Result<Exit, Problem> {
-    Author::find(usual, session)?.send(record_type, body, &then_show(id), (session, screen))
-}
-
-/// Sends a record about a deliverable that the chair and the secretariat sign.
-fn send_with_secretariat<T: Serialize>(
-    record_type: RecordType,
-    (id, body): (&str, &T),
-    (session, screen): (&Session<'_>, &mut Screen<'_>),
-) -> Result<Exit, Problem> {
-    let key = session.key()?;
-    let chair: Signer = identity::signer(session, &key, Capacity::Chair)?;
-    let signers = vec![chair, identity::secretariat(session)?];
-    let draft = Draft::new(record_type, session.group()?, body, signers)?;
-    submission::send(session, screen, &key, &draft, &then_show(id))
-}
-
-fn then_show(id: &str) -> FollowUp {
-    FollowUp::then(format!("plenary deliverable show {id}"))
+    let next = FollowUp::then(format!("plenary deliverable show {id}"));
+    Author::find(record_type, usual, session)?.send(body, &next, (session, screen))
 }

@@ -52,7 +52,7 @@ pub fn run(verb: &ContributionVerb, session: &Session<'_>, screen: &mut Screen<'
 }
 
 fn submit(args: &SubmitArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let author = Author::find(Capacity::Participant, session)?;
+    let author = Author::find(RecordType::CONTRIBUTION_SUBMIT, &[Capacity::Participant], session)?;
     let sources = args.source.iter().map(|source| parse("--source", source).map(Text));
     let participant = args.entered.participant.as_deref().map(|pid| parse("--for-participant", pid).map(Text));
     let received = args.entered.received.as_deref().map(|time| timezone::moment(time).map(Text));
@@ -80,7 +80,7 @@ fn submit(args: &SubmitArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> 
         let words = "it may be distributed and used without conditions";
         review::unsaid(words, "--acknowledge-copyright or --conditions", session, screen)?;
     }
-    author.send(RecordType::CONTRIBUTION_SUBMIT, &body, &after(&args.files), (session, screen))
+    author.send(&body, &after(&args.files), (session, screen))
 }
 
 /// A receipt goes beside the first file; that is what the person checks next.
@@ -94,7 +94,7 @@ fn revise(
     session: &Session<'_>,
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
-    let author = Author::find(Capacity::Participant, session)?;
+    let author = Author::find(RecordType::CONTRIBUTION_REVISE, &[Capacity::Participant], session)?;
     let current = u32::try_from(fetch(id, session)?.revision.0).ok();
     let body = ContributionRevise {
         contribution: Text(parse("the contribution", id)?),
@@ -105,17 +105,17 @@ fn revise(
         received: received.map(|time| timezone::moment(time).map(Text)).transpose()?,
         mail: None,
     };
-    author.send(RecordType::CONTRIBUTION_REVISE, &body, &after(files), (session, screen))
+    author.send(&body, &after(files), (session, screen))
 }
 
 fn withdraw(id: &str, reason: &str, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let author = Author::find(Capacity::Participant, session)?;
+    let author = Author::find(RecordType::CONTRIBUTION_WITHDRAW, &[Capacity::Participant], session)?;
     let body = ContributionWithdraw {
         contribution: Text(parse("the contribution", id)?),
         reason: parse_word::<Withdrawal>("--reason", reason)?,
     };
     let follow_up = FollowUp::then(format!("plenary contribution show {id}"));
-    author.send(RecordType::CONTRIBUTION_WITHDRAW, &body, &follow_up, (session, screen))
+    author.send(&body, &follow_up, (session, screen))
 }
 
 fn fetch(id: &str, session: &Session<'_>) -> Result<Contribution, Problem> {

@@ -2,11 +2,7 @@
 
 use std::path::Path;
 
-use plenary_core::Signer;
-use plenary_procedure::{
-    meeting::MeetingAnnounce,
-    record::{Capacity, RecordType},
-};
+use plenary_procedure::record::{Capacity, RecordType, Signing};
 use plenary_rpc::{
     answer::{DeadlineLine, Meeting, RecordLine},
     json::Number,
@@ -14,7 +10,7 @@ use plenary_rpc::{
 
 use crate::{
     args::MeetingVerb,
-    client::{keyfile::KeyFile, lookup, session::Session},
+    client::{lookup, session::Session},
     commands::{
         evidence::dossier,
         work::listing::{self, Noun},
@@ -23,7 +19,7 @@ use crate::{
     forms::notice,
     problem::Problem,
     screen::Screen,
-    submission::{self, FollowUp, document, draft::Draft, identity},
+    submission::{self, FollowUp, document, draft::Draft, signers},
     text::{Fact, facts, plain},
 };
 
@@ -52,21 +48,15 @@ fn announce(file: &Path, is_agreed: bool, session: &Session<'_>, screen: &mut Sc
         screen.say("a deadline is shorter than the terms ask for: change it, or add [[departures]], and the chair signs as well");
     }
     let key = session.key()?;
-    let signers = signers(&body, session, &key)?;
+    // Where the notice departs from a rule, the chair signs first.
+    let usual: Signing =
+        if body.departures.is_empty() { &[Capacity::Secretariat] } else { &[Capacity::Chair, Capacity::Secretariat] };
+    let signers = signers::of_command(RecordType::MEETING_ANNOUNCE, usual, &key, session)?;
     let draft = Draft::new(RecordType::MEETING_ANNOUNCE, session.group()?, &body, signers)?;
     if !session.settings.is_dry_run && !is_agreed {
         screen.confirm("sign and send it?", session.settings.may_ask, "nothing was signed")?;
     }
     submission::send(session, screen, &key, &draft, &FollowUp::then(format!("plenary meeting show {}", body.meeting)))
-}
-
-/// The secretariat signs; where the notice departs from a rule, the chair first.
-fn signers(body: &MeetingAnnounce, session: &Session<'_>, key: &KeyFile) -> Result<Vec<Signer>, Problem> {
-    if body.departures.is_empty() {
-        return Ok(vec![identity::signer(session, key, Capacity::Secretariat)?]);
-    }
-    let chair = identity::signer(session, key, Capacity::Chair)?;
-    Ok(vec![chair, identity::secretariat(session)?])
 }
 
 fn due(deadline: &DeadlineLine) -> String {

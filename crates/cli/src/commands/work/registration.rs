@@ -19,7 +19,7 @@ use crate::{
 
 /// Registers for a meeting.
 pub fn run(args: &RegisterArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let author = Author::find(Capacity::Participant, session)?;
+    let author = Author::find(RecordType::MEETING_REGISTER, &[Capacity::Participant], session)?;
     let Entered { participant, received } = &args.entered;
     let body = MeetingRegister {
         meeting: Text(parse("the meeting", &args.meeting)?),
@@ -29,5 +29,5 @@ pub fn run(args: &RegisterArgs, session: &Session<'_>, screen: &mut Screen<'_>) 
         received: received.as_deref().map(|time| timezone::moment(time).map(Text)).transpose()?,
     };
     let follow_up = FollowUp::then(format!("plenary meeting show {}", body.meeting));
-    author.send(RecordType::MEETING_REGISTER, &body, &follow_up, (session, screen))
+    author.send(&body, &follow_up, (session, screen))
 }

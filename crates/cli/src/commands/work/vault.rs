@@ -278,7 +278,7 @@ fn erase(
     let who = || known.pid.to_string();
     let request = known.request.ok_or_else(|| VaultError::NotRequested { who: who() })?;
     let node = parse::<Name>("--node-name", node)?;
-    let author = Author::find(Capacity::Secretariat, session)?;
+    let author = Author::find(RecordType::ERASURE_ACKNOWLEDGE, &[Capacity::Secretariat], session)?;
     if session.settings.is_dry_run {
         return foresee(vault, &known, screen);
     }
@@ -295,7 +295,7 @@ fn erase(
         destroyed,
     };
     let follow_up = FollowUp::then(format!("plenary vault show {}", known.pid));
-    author.send(RecordType::ERASURE_ACKNOWLEDGE, &body, &follow_up, (session, screen))
+    author.send(&body, &follow_up, (session, screen))
 }
 
 /// Says what would be destroyed; the record that acknowledges it can only be written afterwards.
