@@ -121,6 +121,16 @@ impl Vault {
         Ok(Self { root: root.to_path_buf() })
     }
 
+    /// Whether a vault was ever opened in this folder.
+    pub fn lies_in(root: &Path) -> bool {
+        ["records", "erased"].iter().any(|part| root.join(part).is_dir())
+    }
+
+    /// Its folder.
+    pub fn folder(&self) -> &Path {
+        &self.root
+    }
+
     /// The invitations that lie beside it.
     pub fn invitations(&self) -> Invitations {
         Invitations { folder: self.root.join("invitations") }

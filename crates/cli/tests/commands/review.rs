@@ -24,7 +24,7 @@ fn submit(desk: &Desk, title: &str) -> String {
 }
 
 /// Types a line at a terminal with a display, and answers the question that ends in `asked`; gives exit code and screen.
-fn at_a_keyboard(desk: &Desk, line: &str, (asked, answer): (&str, &str)) -> (Option<i32>, String) {
+pub(crate) fn at_a_keyboard(desk: &Desk, line: &str, (asked, answer): (&str, &str)) -> (Option<i32>, String) {
     let line = format!("{} {line} --node {}", quoted(env!("CARGO_BIN_EXE_plenary")), desk.url());
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", &line, "/dev/null"]).env_clear();

@@ -9,12 +9,15 @@ use std::{
 
 use plenary_cli::exit::Exit;
 use plenary_core::signature::MemberKey;
+use plenary_node::shell::quoted;
+use plenary_rpc::view::View as _;
 use plenary_tests::{documents, keys::secret, node::Node};
 use serde_json::{Value, json};
 
 use crate::{
     desk::{Desk, Done, june, october, serve},
     document, group,
+    review::at_a_keyboard,
 };
 
 const COMMANDS: &str = include_str!("../../../../docs/commands.md");
@@ -49,6 +52,25 @@ impl Case {
 
     fn disclosure(&self, field: &str) -> PathBuf {
         self.desk.path(&format!("{}.{field}.disclosure", self.pid()))
+    }
+
+    /// The command that erases, typed with a wrong vault, tells the ledger nothing unasked.
+    fn erase_elsewhere(&self, command: &str) {
+        let before = self.memory.head().unwrap();
+        let [mistyped, other, empty] = ["valut", "", "unmounted"].map(|name| self.desk.path(name));
+        for folder in [&mistyped, &other] {
+            for line in [command, "plenary vault show PID"] {
+                let done = self.type_in(&format!("{line} --vault {}", folder.display()));
+                assert!(done.exit == Exit::NotFound && done.talk.contains("there is no vault in"), "{done:?}");
+            }
+        }
+        assert!(!mistyped.exists() && !other.join("records").exists());
+        fs::create_dir(&empty).unwrap();
+        fs::set_permissions(&empty, fs::Permissions::from_mode(0o700)).unwrap();
+        let (pid, key) = (self.pid(), self.desk.key("tsb"));
+        let line = format!("vault erase {pid} --node-name secretariat --key {key} --vault {}", quoted(&empty));
+        let (_, screen) = at_a_keyboard(&self.desk, &line, ("[y/N] ", "n"));
+        assert!(screen.contains("unmounted holds nothing") && self.memory.head().unwrap() == before, "{screen}");
     }
 
     /// Types a documented line, in which words stand for what is only known here.
@@ -122,6 +144,9 @@ fn an_identity_is_committed_to_disclosed_and_erased() {
                 let dry = case.type_in(&format!("{command} --dry-run"));
                 assert_eq!(dry.data, "would destroy  name, email\n", "{dry:?}");
                 assert!(dry.talk.contains("nothing was destroyed"), "{dry:?}");
+                case.erase_elsewhere(&command);
+                let shown = case.type_in("plenary vault show PID").data;
+                assert!(shown.contains("name         (still here") && !shown.contains(CANARY), "{shown}");
             }
             _ => {}
         }
@@ -142,6 +167,7 @@ fn an_identity_is_committed_to_disclosed_and_erased() {
                 assert_eq!(mode & 0o777, 0o600, "nobody else can read what opens a commitment");
             }
             "import" => {
+                assert!(talk.contains("a new vault in"), "{talk}");
                 let altered = fs::read_to_string(case.disclosure("email")).unwrap().replace("canary@", "another@");
                 let altered = case.desk.file("altered.disclosure", &altered);
                 case.desk.fails(&format!("vault check {altered}"), Exit::ContentDiffers);
@@ -149,9 +175,9 @@ fn an_identity_is_committed_to_disclosed_and_erased() {
                     fs::remove_file(path).unwrap();
                 }
             }
-            "erase" => assert!(talk.contains("destroyed  values, salts, key"), "{talk}"),
+            "erase" => assert!(talk.contains("destroyed  values, salts, key") && !talk.contains("for ever"), "{talk}"),
             "show" if kept.is_empty() => assert!(data.contains(CANARY) && data.contains("(not held)"), "{data}"),
-            "show" => assert!(data.contains("(erased)") && !data.contains(CANARY), "{data}"),
+            "show" => assert!(data.contains("name         (erased)") && !data.contains(CANARY), "{data}"),
             _ => {}
         }
     }

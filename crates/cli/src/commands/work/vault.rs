@@ -6,6 +6,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,
+    io::ErrorKind,
     path::{Path, PathBuf},
 };
 
@@ -39,25 +40,38 @@ const IDENTITY_BYTES_MAX: usize = 16_384;
 
 /// Carries out a verb.
 pub fn run(args: &VaultArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    let vault = || -> Result<Vault, Problem> {
-        let folder = match &args.vault {
-            Some(folder) => folder.clone(),
-            None => {
-                let data = session.machine.data()?;
-                fs::create_dir_all(&data).map_err(|error| Problem::file(&data, error))?;
-                data.join("vault")
-            }
-        };
-        Ok(Vault::open(&folder)?)
-    };
+    let folder = args.vault.as_deref();
+    let vault = || folder.map_or_else(|| Ok(Vault::open(&own(session)?)?), existing);
     match &args.verb {
         VaultVerb::Commit { file, pid, out } => draw(file, pid.as_deref(), out, (session, screen)),
-        VaultVerb::Import { files } => import(vault, files, (session, screen)),
+        VaultVerb::Import { files } => import(folder, files, (session, screen)),
         VaultVerb::Show { pid } => show(&vault()?, pid, (session, screen)),
         VaultVerb::Disclose { pid, field, out } => disclose(&vault()?, (pid, field, out), (session, screen)),
         VaultVerb::Check { file } => check(file, (session, screen)),
         VaultVerb::Erase { pid, node_name } => erase(&vault()?, (pid, node_name), (session, screen)),
     }
+}
+
+/// Where the person's own vault lies, or will lie.
+fn own(session: &Session<'_>) -> Result<PathBuf, Problem> {
+    let data = session.machine.data()?;
+    fs::create_dir_all(&data).map_err(|error| Problem::file(&data, error))?;
+    Ok(data.join("vault"))
+}
+
+/// The vault in a folder that was named: a new one at a mistyped path would say of everybody that nothing is held.
+fn existing(folder: &Path) -> Result<Vault, Problem> {
+    let is_other = match fs::read_dir(folder) {
+        Ok(mut files) => files.next().is_some() && !Vault::lies_in(folder),
+        Err(error) if [ErrorKind::NotFound, ErrorKind::NotADirectory].contains(&error.kind()) => true,
+        Err(error) => return Err(Problem::file(folder, error)),
+    };
+    if is_other {
+        let remedy =
+            "correct --vault; a node keeps its own in the folder vault of its home, unless vault.folder says otherwise";
+        return Err(Problem::not_found(format!("there is no vault in {}", folder.display()), remedy));
+    }
+    Ok(Vault::open(folder)?)
 }
 
 /// A participant's commitments, as the node tells them.
@@ -97,10 +111,7 @@ pub fn names(
 ) -> Result<Vec<(Pid, String)>, Problem> {
     let own = session.machine.data().ok().map(|data| data.join("vault")).filter(|own| own.is_dir());
     let Some(folder) = folder.or(own.as_deref()) else { return Ok(Vec::new()) };
-    if !folder.is_dir() {
-        return Err(Problem::FileMissing { path: folder.to_path_buf() });
-    }
-    let (vault, mut names) = (Vault::open(folder)?, Vec::new());
+    let (vault, mut names) = (existing(folder)?, Vec::new());
     for pid in pids {
         let known = Commitments::ask(pid, session)?;
         // A name that is erased, or was never here, leaves its bearer unmatched, and that is said.
@@ -171,7 +182,7 @@ fn read_disclosure(path: &Path) -> Result<Disclosure, Problem> {
 }
 
 fn import(
-    vault: impl FnOnce() -> Result<Vault, Problem>,
+    folder: Option<&Path>,
     files: &[PathBuf],
     (session, screen): (&Session<'_>, &mut Screen<'_>),
 ) -> Result<Exit, Problem> {
@@ -181,7 +192,7 @@ fn import(
         people.entry(disclosure.pid().clone()).or_default().push(disclosure);
     }
     let is_dry_run = session.settings.is_dry_run;
-    let vault = if is_dry_run { None } else { Some(vault()?) };
+    let vault = if is_dry_run { None } else { Some(found_or_begun(folder, session, screen)?) };
     for (pid, disclosures) in &people {
         let known = Commitments::ask(pid.as_str(), session)?;
         let person = known.person();
@@ -206,9 +217,27 @@ fn import(
     }
 }
 
+/// The vault that is to take something in. A new one is told of: what lies in a forgotten one escapes every erasure.
+fn found_or_begun(folder: Option<&Path>, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Vault, Problem> {
+    let folder = folder.map_or_else(|| own(session), |folder| Ok(folder.to_path_buf()))?;
+    let is_new = !Vault::lies_in(&folder);
+    let vault = Vault::open(&folder)?;
+    if is_new {
+        screen.say(&format!("begun      a new vault in {}", folder.display()));
+    }
+    Ok(vault)
+}
+
+/// The doubt whether the right vault was asked.
+fn elsewhere(vault: &Vault) -> String {
+    format!("the vault in {} holds nothing of this; --vault names another one", vault.folder().display())
+}
+
 /// Shows what the vault holds of a person.
 fn show(vault: &Vault, pid: &str, (session, screen): (&Session<'_>, &mut Screen<'_>)) -> Result<Exit, Problem> {
     let known = Commitments::ask(pid, session)?;
+    // What the ledger has erased is given out no longer, whether or not this vault has destroyed it yet.
+    let left = vault.inspect(&known.person()).unwrap_or_default().idle;
     let mut held = serde_json::Map::new();
     for field in IdentityField::ALL {
         let word = field.as_str();
@@ -219,6 +248,9 @@ fn show(vault: &Vault, pid: &str, (session, screen): (&Session<'_>, &mut Screen<
                     held.insert(word.to_owned(), disclosure.value().into());
                 }
             }
+            Err(VaultError::Erased { .. }) if left.contains(&field) => {
+                screen.show(&format!("{word:<12} (still here: plenary vault erase destroys it)\n"))?;
+            }
             Err(VaultError::Erased { .. }) => screen.show(&format!("{word:<12} (erased)\n"))?,
             Err(VaultError::Commitment(_)) => screen.show(&format!("{word:<12} (replaced)\n"))?,
             Err(VaultError::NotHeld { .. } | VaultError::NotCommitted { .. }) => {
@@ -226,6 +258,9 @@ fn show(vault: &Vault, pid: &str, (session, screen): (&Session<'_>, &mut Screen<
             }
             Err(error) => return Err(error.into()),
         }
+    }
+    if held.is_empty() && left.is_empty() {
+        screen.say(&elsewhere(vault));
     }
     screen.json(&json!({ "participant": known.pid.to_string(), "held": held }))?;
     screen.done(&format!("plenary vault disclose {} --field name --out FOLDER", known.pid))
@@ -288,6 +323,9 @@ fn erase(
         "destroyed  {}",
         if words.is_empty() { "nothing: none was held".to_owned() } else { words.join(", ") }
     ));
+    if destroyed.is_empty() {
+        screen.ask_back(&[format!("the ledger will say for ever that this is done, but {}", elsewhere(vault))])?;
+    }
     let body = ErasureAcknowledge {
         participant: Text(known.pid.clone()),
         request: Text(request),
