@@ -8,7 +8,7 @@ use thiserror::Error;
 use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::{
     EnvFilter, Layer, Registry,
-    filter::ParseError,
+    filter::{LevelFilter, ParseError},
     fmt::{
         FmtContext, FormatEvent, FormatFields,
         format::{self, Writer},
@@ -49,7 +49,7 @@ pub enum FilterError {
 
 /// Begins to log by the filter in `PLENARY_LOG`. Does nothing else if the process logs already.
 pub fn init(form: Form) -> Result<(), FilterError> {
-    let filter = env::var("PLENARY_LOG").unwrap_or_else(|_| USUAL.to_owned());
+    let filter = env::var("PLENARY_LOG").ok().filter(|text| !text.is_empty()).unwrap_or_else(|| USUAL.to_owned());
     let (filter, handle) = reload::Layer::new(parse(&filter)?);
     let lines = layer().with_writer(io::stderr).with_ansi(false);
     let lines = match form {
@@ -77,12 +77,19 @@ pub fn choose(text: &str) -> Result<(), FilterError> {
 }
 
 /// Reads a filter. What is known to be noisy stays quiet unless it is named.
+///
+/// A word that is no level counts as a target, so without a level of its own "warning" would hide every error.
 fn parse(text: &str) -> Result<EnvFilter, ParseError> {
     if text == "off" {
         return EnvFilter::try_new(text);
     }
     let quiet = plenary_consensus::NOISY_LOG_TARGETS.iter().map(|target| format!("{target}=warn,"));
-    EnvFilter::try_new(quiet.fold("libp2p_gossipsub=error,yamux=error,".to_owned(), |all, one| all + &one) + text)
+    EnvFilter::try_new(quiet.fold("warn,libp2p_gossipsub=error,yamux=error,".to_owned(), |all, one| all + &one) + text)
+}
+
+/// The words of a filter that stand by themselves and are no level.
+pub fn bare_targets(text: &str) -> impl Iterator<Item = &str> {
+    text.split(',').filter(|word| !word.is_empty() && !word.contains('=') && word.parse::<LevelFilter>().is_err())
 }
 
 /// Whether standard error goes to systemd's journal.
@@ -116,6 +123,8 @@ where
 
 #[cfg(test)]
 mod tests {
+    use tracing::{enabled, subscriber::with_default};
+
     use super::*;
 
     #[test]
@@ -125,5 +134,21 @@ mod tests {
         let filter = parse("debug,libp2p_gossipsub=trace").unwrap().to_string();
         assert!(filter.contains("libp2p_gossipsub=trace") && !filter.contains("gossipsub=error"), "{filter}");
         assert!(parse("plenary=loud").is_err());
+    }
+
+    #[test]
+    fn trouble_is_logged_unless_a_level_says_otherwise() {
+        //    filter, whether the node's errors are logged, and its warnings, and what it does
+        for (text, logged) in [
+            ("warning", [true, true, false]),
+            ("plenary_net=debug", [true, true, false]),
+            ("info", [true, true, true]),
+            ("error", [true, false, false]),
+            ("off,plenary_net=debug", [false, false, false]),
+            ("off", [false, false, false]),
+        ] {
+            let asked = || [enabled!(Level::ERROR), enabled!(Level::WARN), enabled!(Level::INFO)];
+            assert_eq!(with_default(Registry::default().with(parse(text).unwrap()), asked), logged, "{text}");
+        }
     }
 }

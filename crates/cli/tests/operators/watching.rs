@@ -153,7 +153,8 @@ fn an_operator_changes_a_node_while_it_runs() {
     let machine = Machine::with_two();
     let home = machine.node("operator-a").display().to_string();
     assert!(machine.must(&format!("node log --home {home}")).data.contains("info"));
-    machine.must(&format!("node log info,plenary_rpc=debug --home {home}"));
+    assert!(machine.must(&format!("node log verbose --home {home}")).talk.contains("\"verbose\" is no level"));
+    assert!(!machine.must(&format!("node log info,plenary_rpc=debug --home {home}")).talk.contains("no level"));
     assert!(machine.must(&format!("node log --home {home}")).data.contains("plenary_rpc=debug"));
     let wrong = machine.type_in(&format!("node log plenary=loud --home {home}"));
     assert_eq!(wrong.code, Some(2), "{wrong:?}");

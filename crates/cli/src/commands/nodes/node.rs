@@ -2,6 +2,7 @@
 
 use plenary_node::{
     home::Home,
+    log,
     operations::admin::{self, AdminError, Command},
 };
 use serde_json::json;
@@ -28,7 +29,11 @@ pub fn run(verb: &NodeVerb, options: &Options, machine: &Machine, screen: &mut S
         AdminError::Refused(why) => Problem::usage(why, "correct what was given"),
     })?;
     match verb {
-        NodeVerb::Log { .. } => {
+        NodeVerb::Log { filter } => {
+            for word in filter.iter().flat_map(|filter| log::bare_targets(filter)) {
+                let levels = "error, warn, info, debug or trace";
+                screen.warn(&[format!("{word:?} is no level ({levels}), and is taken for a part of the program")]);
+            }
             screen.show(&format!("{said}\n"))?;
             screen.json(&json!({ "filter": said }))?;
             screen.done("journalctl --unit plenary --follow    (where systemd runs the node)")
