@@ -72,7 +72,9 @@ impl Address {
     /// Reads an address; none if what stands after the question mark has another form.
     pub(crate) fn read(uri: &Uri) -> Option<Self> {
         let extract::Query(parameters) = extract::Query::<Parameters>::try_from_uri(uri).ok()?;
-        let path = uri.path().trim_matches('/');
+        // Of the characters of an id, this is the one that programs escape when they put it into an address.
+        let path = uri.path().replace("%3A", ":").replace("%3a", ":");
+        let path = path.trim_matches('/');
         let (path, form) = path.strip_suffix(".json").map_or((path, Form::Page), |path| (path, Form::Json));
         let mut parts: Vec<String> = path.split('/').filter(|part| !part.is_empty()).map(str::to_owned).collect();
         // The first page has no name of its own, so that its answer has this one.
@@ -204,6 +206,8 @@ mod tests {
             ("/meetings/", None, vec!["meetings"], Form::Page),
             ("/deliverables/D1.1", None, vec!["deliverables", "D1.1"], Form::Page),
             ("/deliverables/D1.1.json", None, vec!["deliverables", "D1.1"], Form::Json),
+            ("/records/sha256%3Aab.json", None, vec!["records", "sha256:ab"], Form::Json),
+            ("/records/sha256%3aab%2F", None, vec!["records", "sha256:ab%2F"], Form::Page),
             ("/groups/fg-ai", Some("fg-ai"), vec![], Form::Page),
             ("/groups/fg-ai/index.json", Some("fg-ai"), vec![], Form::Json),
             ("/groups/fg-ai/meetings/1", Some("fg-ai"), vec!["meetings", "1"], Form::Page),
