@@ -149,6 +149,18 @@ fn a_record_whose_end_is_not_known_is_recorded_once() {
 }
 
 #[test]
+fn a_refused_attempt_does_not_hide_a_file_s_receipt() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let line = submit(&desk, "Paper");
+    desk.fails(&line.replace("--meeting 1", "--meeting 9"), Exit::Refused);
+    let file = desk.path("paper.txt").display().to_string();
+    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic")));
+    desk.must(&format!("receipt get {file}"));
+    assert!(desk.must(&format!("receipt show {file}")).data.contains("DLT-I-001"));
+}
+
+#[test]
 fn who_had_registered_is_told_by_the_vault_or_not_at_all() {
     let memory = group();
     let desk = Desk::new(&serve(&memory), june);

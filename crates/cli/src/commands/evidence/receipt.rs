@@ -1,9 +1,9 @@
 //! `plenary receipt`: fetches receipts, shows what they say, and explains how to check them.
 
-use std::path::Path;
+use std::{path::Path, time::Duration};
 
 use plenary_core::{Digest, Genesis, Outcome, Receipt, RecordEntry, RecordFile};
-use plenary_rpc::answer::{FindingWord, RuleFinding};
+use plenary_rpc::answer::{FindingWord, RuleFinding, SubmissionState};
 use plenary_verifier::{checks, receipt::FileIdentity};
 use serde_json::json;
 
@@ -52,7 +52,11 @@ fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(D
     let path = Path::new(what);
     let folder = ReceiptFolder::beside(path);
     if let Some(record) = folder.record()? {
-        return Ok((RecordFile::parse(&record)?.id(), folder));
+        let sent = RecordFile::parse(&record)?.id();
+        // What was sent from here may have been refused, and the file have come in by another way.
+        let instead =
+            if path.is_file() && is_lost(session, sent) { by_content(session, screen, path).ok() } else { None };
+        return Ok((instead.unwrap_or(sent), folder));
     }
     if let Some(held) = folder.receipt()? {
         return Ok((read(&held)?.0.id(), folder));
@@ -66,6 +70,12 @@ fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(D
         None => by_number(session, what)?,
     };
     Ok((id, receipt::default_folder(session, id)?))
+}
+
+/// Whether the node says that a record is neither final nor on its way.
+fn is_lost(session: &Session<'_>, id: Digest) -> bool {
+    let told = session.remote.ask(async |client| client.submission(id, Duration::ZERO).await);
+    told.is_ok_and(|it| matches!(it.state, SubmissionState::Refused | SubmissionState::Unknown))
 }
 
 /// The first record that names the file.
