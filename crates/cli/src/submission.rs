@@ -142,9 +142,10 @@ pub fn show_dry_run(
         &json!({ "id": partial.id().to_string(), "line": line, "preview": review.preview, "doubts": review.doubts }),
     )?;
     screen.say(&review.outlook());
+    let next = if review.is_refused() { "the same, once that is put right" } else { "the same without --dry-run" };
     screen.warn(&[review.notes, review.doubts].concat());
     screen.say(not_done);
-    screen.done("the same without --dry-run")
+    screen.done(next)
 }
 
 /// Adds the next signature.

@@ -39,6 +39,13 @@ pub fn run(args: &VerifyArgs, session: &Session<'_>, screen: &mut Screen<'_>) ->
     if let Some(path) = &args.write_page {
         return write_page(path, screen);
     }
+    // The verdict on such a file reads as one on the ledger. A pipe is left alone: it can be read only once.
+    if let Some(VerifyWhat::Ledger { since: Some(path), .. } | VerifyWhat::Node { since: Some(path), .. }) = &args.what
+        && path.is_file()
+        && dossier::read_older(path).is_err()
+    {
+        screen.warn(&[format!("{} is no checkpoint; plenary checkpoint show writes one", quoted(path))]);
+    }
     let anchor = args.anchor.as_deref();
     match (&args.what, &args.file) {
         (Some(VerifyWhat::Ledger { from, since }), _) => {

@@ -6,10 +6,11 @@ use plenary_core::{MemberKey, Moment, PartialRecord, Record};
 use plenary_input::{personal_data, timezone};
 use plenary_procedure::{
     record::RecordType,
-    values::{Change, Offset, Spelled as _, Text, Title, Zone},
+    rules,
+    values::{Change, Offset, Spelled as _, Text, Title, Zone, document::named},
 };
 use plenary_rpc::{
-    answer::{Preview, RefusalLine},
+    answer::{FindingWord, Preview, RefusalLine},
     client::ClientError,
 };
 
@@ -47,7 +48,9 @@ impl Review {
             line.and_then(|line| session.remote.ask(async |client| client.preview(line, next.zip(key)).await).ok());
         let texts = personal_data::texts(record);
         let (mut doubts, mut notes) = (personal_data::doubts(record), Vec::new());
+        doubts.extend(empty_files(record));
         if let Some(preview) = &preview {
+            doubts.extend(misspelt_language(preview));
             // New keys are confirmed by saying the same again.
             let same = preview.same.as_ref().filter(|_| record.record_type != RecordType::KEY_REPLACE.as_str());
             doubts.extend(same.map(|same| {
@@ -72,6 +75,11 @@ impl Review {
         }
     }
 
+    /// Whether the rules would refuse it.
+    pub fn is_refused(&self) -> bool {
+        self.preview.as_ref().is_some_and(|preview| preview.refusal.is_some())
+    }
+
     /// What the rules would say, in lines.
     pub fn outlook(&self) -> String {
         match &self.preview {
@@ -92,6 +100,20 @@ pub fn unsaid(statement: &str, flags: &str, session: &Session<'_>, screen: &mut 
         return Ok(());
     }
     screen.ask_back(&doubt)
+}
+
+/// The files with nothing in them, as a failed save or a placeholder of a synchronised folder leaves them.
+fn empty_files(record: &Record) -> impl Iterator<Item = String> {
+    let empty = (1_u32..).zip(named(&record.body)).filter(|(_, file)| file.bytes == 0);
+    empty.map(|(number, _)| format!("file {number} is empty: it has 0 bytes, and may not have been saved"))
+}
+
+/// A language that is given by its name, which the rules do not know as that of its tag.
+fn misspelt_language(preview: &Preview) -> Option<String> {
+    let broken = preview.findings.iter().find(|it| it.rule == rules::R52.id && it.result == FindingWord::Broken)?;
+    let (given, working) = (broken.facts.get("language")?.as_str()?, broken.facts.get("working_language")?.as_str()?);
+    let is_tag = given.split(['-', '_']).next()?.len() <= 3 && !given.eq_ignore_ascii_case(working);
+    (!is_tag).then(|| format!("the language {given:?} will be recorded as another one than the group's, {working:?}"))
 }
 
 fn zone_of(preview: &Preview) -> Option<Zone> {

@@ -316,6 +316,18 @@ fn a_failure_says_what_to_do() {
 }
 
 #[test]
+fn a_meeting_that_is_not_there_is_not_said_to_have_had_nothing() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    for list in ["contribution list --meeting", "decision list", "action list", "document list"] {
+        assert!(desk.must(&format!("{list} M1")).talk.contains("fg-dlt has no meeting \"M1\""), "{list}");
+        assert!(!desk.must(&format!("{list} 1")).talk.contains("no meeting"), "{list}");
+    }
+    let erase = format!("document erase DLT-I-099 --ground law --key {}", desk.key("tsb"));
+    assert!(desk.fails(&erase, Exit::NotFound).contains("no contribution or other document DLT-I-099"));
+}
+
+#[test]
 fn records_are_listed_and_shown() {
     let memory = group();
     let desk = Desk::new(&serve(&memory), june);

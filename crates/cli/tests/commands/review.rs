@@ -45,10 +45,11 @@ fn a_dry_run_tells_what_the_rules_will_find() {
     let desk = Desk::new(&serve(&group()), june);
     let said = desk.must(&format!("{} --dry-run", submit(&desk, "Early"))).talk;
     assert!(said.contains("it would be REFUSED: fg-dlt/meeting/1 is not recorded"), "{said}");
+    assert!(said.ends_with("next: the same, once that is put right\n"), "{said}");
     announce(&desk);
     let desk = desk.at(late);
     let said = desk.must(&format!("{} --dry-run", submit(&desk, "Late"))).talk;
-    assert!(said.contains("broken  R31"), "{said}");
+    assert!(said.contains("broken  R31") && said.ends_with("next: the same without --dry-run\n"), "{said}");
 }
 
 #[test]
@@ -63,6 +64,21 @@ fn a_script_is_told_what_may_not_be_meant() {
     assert!(desk.must("contribution show DLT-I-002").data.contains("Résumé"));
     let said = desk.at(october).must(&line).talk;
     assert!(said.contains("as DLT-I-002; this would be a second one"), "{said}");
+}
+
+#[test]
+fn a_slip_is_told_before_it_stands_for_ever() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let line = format!("{} --conditions --dry-run", submit(&desk, "Pasted_Title_"));
+    assert!(desk.must(&line).data.contains("\"title\":\"Pasted Title\""));
+    for (language, is_told) in [("English", true), ("EN", true), ("en", false), ("fr", false)] {
+        let said = desk.must(&format!("{line} --language {language}")).talk;
+        assert_eq!(said.contains("another one than the group's"), is_told, "{said}");
+    }
+    assert!(!desk.must(&line).talk.contains("is empty"));
+    desk.file("paper.txt", "");
+    assert!(desk.must(&line).talk.contains("file 1 is empty"));
 }
 
 #[test]

@@ -139,7 +139,11 @@ fn a_checkpoint_that_was_printed_holds_the_ledger_to_it() {
     let forged = desk.file("forged.checkpoint", &shown.data.replacen("aurora", "cirrus", 1));
     desk.fails(&format!("verify ledger --since {forged}"), Exit::NotEnoughValidators);
     let empty = desk.file("empty.checkpoint", "");
-    desk.fails(&format!("verify node {url} --since {empty}"), Exit::NotEnoughValidators);
+    for command in [format!("verify node {url}"), "verify ledger".to_owned()] {
+        let told = desk.fails(&format!("{command} --since {empty}"), Exit::NotEnoughValidators);
+        assert!(told.contains("empty.checkpoint is no checkpoint"), "{told}");
+        assert!(!desk.must(&format!("{command} --since {file}")).talk.contains("no checkpoint"));
+    }
     desk.fails("verify ledger --since nowhere", Exit::NotFound);
 }
 

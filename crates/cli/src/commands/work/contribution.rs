@@ -40,8 +40,7 @@ pub fn run(verb: &ContributionVerb, session: &Session<'_>, screen: &mut Screen<'
         ContributionVerb::Revise { id, files, received } => revise((id, files, received.as_deref()), session, screen),
         ContributionVerb::Withdraw { id, reason } => withdraw(id, reason, session, screen),
         ContributionVerb::List { meeting } => {
-            let is_asked = |it: &Contribution| meeting.as_ref().is_none_or(|label| it.meeting == *label);
-            listing::list(is_asked, session, screen)
+            listing::of_meeting(meeting.as_deref(), |it: &Contribution| Some(&it.meeting), session, screen)
         }
         ContributionVerb::Show { id } => listing::show::<Contribution>(id, session, screen),
         ContributionVerb::Get { id, out } => current_text::get::<Contribution>(id, out.as_deref(), session, screen),

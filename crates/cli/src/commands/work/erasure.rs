@@ -30,7 +30,7 @@ pub fn erase(args: &EraseArgs, session: &Session<'_>, screen: &mut Screen<'_>) -
     let (document, named_by, before) = match (&args.named_by, &args.text) {
         (Some(record), _) => (None, Some(reference(record, session)?), parse("the file", &args.id)?),
         (None, Some(manifest)) => (Some(parse("the document", &args.id)?), None, parse("--text", manifest)?),
-        (None, None) => (Some(parse("the document", &args.id)?), None, CurrentText::of(&args.id, session)?.manifest),
+        (None, None) => (Some(parse("the document", &args.id)?), None, current(&args.id, session)?),
     };
     let after = match args.instead.as_slice() {
         [] => vec![notice(&args.id, before, session, screen)?],
@@ -55,6 +55,17 @@ pub fn erase(args: &EraseArgs, session: &Session<'_>, screen: &mut Screen<'_>) -
     };
     screen.say("no node gives out or takes what is erased; 14 days later every node destroys it");
     record::write((RecordType::DOCUMENT_REDACT, body), &form, session, screen)
+}
+
+/// The manifest of the text with this number, which may be of any kind.
+fn current(id: &str, session: &Session<'_>) -> Result<Digest, Problem> {
+    match CurrentText::of(id, session) {
+        Err(problem) if problem.is_refusal("no_such_document") => Err(Problem::not_found(
+            format!("{} has no contribution or other document {id}", session.group()?),
+            "plenary contribution list and plenary document list show those that there are",
+        )),
+        found => Ok(found?.manifest),
+    }
 }
 
 /// Writes the notice that takes the place of an erased text.

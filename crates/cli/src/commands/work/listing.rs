@@ -1,7 +1,7 @@
 //! How nouns are listed and shown: all of one kind as a table, and one with the records about it.
 
 use plenary_core::Subject;
-use plenary_rpc::answer::{KeyLine, Named, RecordLine};
+use plenary_rpc::answer::{KeyLine, Meeting, Named, RecordLine};
 use serde::{Serialize, de::DeserializeOwned};
 
 use crate::{
@@ -59,6 +59,23 @@ pub fn list<T: Noun>(
     screen.done(&format!("plenary {}", T::HINT))
 }
 
+/// Lists those of the meeting with this label, or all.
+pub fn of_meeting<T: Noun>(
+    label: Option<&str>,
+    meeting: impl Fn(&T) -> Option<&str>,
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+) -> Result<Exit, Problem> {
+    let Some(label) = label else { return list(|_: &T| true, session, screen) };
+    // An empty list would say that the meeting had none. Programs rely on getting one all the same.
+    let group = session.group()?;
+    let meetings = session.remote.all(async |client, part| client.nouns::<Meeting>(Some(group), part).await)?;
+    if !meetings.items.iter().any(|it| it.id == label) {
+        screen.warn(&[format!("{group} has no meeting {label:?}; plenary meeting list shows those that there are")]);
+    }
+    list(|noun: &T| meeting(noun) == Some(label), session, screen)
+}
+
 /// Nouns as a table.
 pub fn rows<T: Noun>(nouns: Vec<T>) -> String {
     table(T::HEADING, nouns.into_iter().map(T::row))
@@ -107,8 +124,7 @@ pub fn run_of_meeting<T: Noun>(
     screen: &mut Screen<'_>,
 ) -> Result<Exit, Problem> {
     match verb {
-        OfMeetingVerb::List { meeting: None } => list(|_: &T| true, session, screen),
-        OfMeetingVerb::List { meeting: Some(label) } => list(|noun: &T| meeting(noun) == Some(label), session, screen),
+        OfMeetingVerb::List { meeting: label } => of_meeting(label.as_deref(), meeting, session, screen),
         OfMeetingVerb::Show { id } => show::<T>(id, session, screen),
     }
 }
