@@ -87,8 +87,13 @@ impl EntrustedVault {
         let folder = home.path().join(&config.vault.folder);
         let key = keyfile::read(&home.key("attest")).map_err(HomeError::from)?;
         let node = Name::parse(&config.name).ok_or_else(|| NodeError::Nameless(config.name.clone()))?;
+        let is_new = !Vault::lies_in(&folder);
         let vault = Vault::open(&folder)?;
         vault.check_writable()?;
+        if is_new {
+            // Erasures are acknowledged from this one, whatever another holds.
+            warn!(vault = %folder.display(), "an empty vault is begun; if there is one already, correct vault.folder");
+        }
         info!(vault = %folder.display(), %organization, "this node is entrusted with a vault");
         Ok(Some(Self { vault, node, attestor: Attestor { organization, key } }))
     }

@@ -233,6 +233,11 @@ async fn what_was_corrected_goes_and_what_was_cut_off_is_said() {
     }
     let tombstone = office.vault(LATER).join("erased").join(format!("{GROUP}.{}", person.pid));
     office.network.until("the later node knows what was erased", async || tombstone.exists()).await;
+    for node in [LATER, STOPPED] {
+        let log = office.network.log(node);
+        let latest_start = log.rsplit("this node is entrusted with a vault").nth(1).unwrap();
+        assert_eq!(latest_start.contains("an empty vault is begun"), node == LATER, "{node}");
+    }
     // What it does hold it erases; what it had to say of the first person would have come with that.
     let somebody = office.enrol(&[("name", "Somebody Synthetic")]).await;
     office.import(LATER, &somebody).await;
