@@ -1,6 +1,7 @@
 //! `plenary node`: orders to a node of this machine; one that runs gets them over the socket in its home.
 
 use plenary_node::{
+    config::FILE_NAME,
     home::Home,
     log,
     operations::admin::{self, AdminError, Command},
@@ -49,7 +50,8 @@ pub fn run(verb: &NodeVerb, options: &Options, machine: &Machine, screen: &mut S
 
 /// Puts the ledger aside; keys, journal and documents stay.
 fn refetch(home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    if !home.data().exists() || !home.genesis().exists() {
+    let is_home = home.genesis().exists() || home.path().join(FILE_NAME).exists();
+    if !is_home || !home.data().exists() {
         return Err(Problem::not_found(
             format!("there is no ledger in {}", home.data().display()),
             "start the node: it gets the ledger from the others",
