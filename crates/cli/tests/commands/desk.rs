@@ -14,6 +14,7 @@ use plenary_tests::{
     keys::{moment, secret},
     node::Node,
 };
+use serde_json::Value;
 use tempfile::TempDir;
 use tokio::{net::TcpListener, runtime::Builder};
 
@@ -144,6 +145,14 @@ impl Desk {
         let done = self.type_in(line);
         assert_eq!(done.exit, Exit::Done, "{line}\n{}{}", done.data, done.talk);
         done
+    }
+
+    /// The signers that a command would name, each as `role who`.
+    pub(crate) fn signers(&self, line: &str) -> Vec<String> {
+        let shown: Value = serde_json::from_str(&self.must(&format!("{line} --dry-run --json")).data).unwrap();
+        let record: Value = serde_json::from_str(shown["line"].as_str().unwrap()).unwrap();
+        let words = |it: &Value| format!("{} {}", it["as"].as_str().unwrap(), it["who"].as_str().unwrap());
+        record["signers"].as_array().unwrap().iter().map(words).collect()
     }
 
     /// Types a command that must fail, and gives what is said.

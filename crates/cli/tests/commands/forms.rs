@@ -114,16 +114,8 @@ fn the_holder_of_a_key_signs_in_a_role_that_the_type_asks_for() {
     announce(&desk);
     deliverable(&memory);
     let desk = desk.at(october);
-    let signers = |line: &str| -> Vec<(String, String)> {
-        let done = desk.must(&format!("{line} --dry-run --json"));
-        let line: Value = serde_json::from_str(&done.data).unwrap();
-        let record: Value = serde_json::from_str(line["line"].as_str().unwrap()).unwrap();
-        let each = record["signers"].as_array().unwrap().iter();
-        each.map(|it| (it["as"].as_str().unwrap().to_owned(), it["who"].as_str().unwrap().to_owned())).collect()
-    };
-    let is = |expected: &[(&str, &str)]| -> Vec<(String, String)> {
-        expected.iter().map(|(role, who)| ((*role).to_owned(), (*who).to_owned())).collect()
-    };
+    let signers = |line: &str| desk.signers(line);
+    let is = |expected: &[(&str, &str)]| Vec::from_iter(expected.iter().map(|(role, who)| format!("{role} {who}")));
     let (chair, member, vice, tsb) = (desk.key(CHAIR), desk.key(MEMBER), desk.key(VICE), desk.key("tsb"));
     let form = |record_type: &str| {
         let text = desk.must(&format!("record make {record_type} --example")).data;

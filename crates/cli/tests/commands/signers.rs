@@ -12,13 +12,9 @@ use crate::{
     groups::{CO_CHAIR, OTHER, found_another},
 };
 
-/// The signers that a command would name, each as `role who`.
-fn signers(desk: &Desk, line: &str, key: &str) -> Vec<String> {
-    let done = desk.must(&format!("{line} --key {} --dry-run --json", desk.key(key)));
-    let shown: Value = serde_json::from_str(&done.data).unwrap();
-    let record: Value = serde_json::from_str(shown["line"].as_str().unwrap()).unwrap();
-    let words = |it: &Value| format!("{} {}", it["as"].as_str().unwrap(), it["who"].as_str().unwrap());
-    record["signers"].as_array().unwrap().iter().map(words).collect()
+/// The signers that a command would name with the key of `who`.
+fn signers(desk: &Desk, line: &str, who: &str) -> Vec<String> {
+    desk.signers(&format!("{line} --key {}", desk.key(who)))
 }
 
 #[test]
