@@ -29,6 +29,21 @@ pub enum NodeError {
     /// The vault cannot be used.
     #[error(transparent)]
     Vault(#[from] plenary_vault::error::VaultError),
+    /// The node has had a vault, and finds none.
+    #[error(
+        "no vault is found in {folder}, and at its last start this node had one in {last}\n  do: correct vault.folder, or mount its disk and check its permissions; only if the vault is lost for good, delete {note}, and an empty one is begun",
+        folder = folder.display(),
+        last = last.display(),
+        note = note.display()
+    )]
+    VaultGone {
+        /// Where the settings have it.
+        folder: PathBuf,
+        /// Where it was.
+        last: PathBuf,
+        /// The file that says so.
+        note: PathBuf,
+    },
     /// A node that is entrusted with a vault has no name that a record can have.
     #[error(
         "node.toml: the name {0:?} cannot stand in a record, and erasures in the vault are acknowledged under it\n  do: use 1 to 40 lower-case letters, digits and hyphens"
@@ -105,6 +120,16 @@ pub enum NodeError {
         file: String,
         /// The validator.
         name: String,
+    },
+    /// The settings give the node the name of another validator.
+    #[error(
+        "name is {name:?}, which is another validator's: the keys of this home are those of {seat}\n  do: write name = \"{seat}\" into node.toml"
+    )]
+    WrongName {
+        /// What the settings say.
+        name: String,
+        /// The validator whose keys the home has.
+        seat: String,
     },
     /// The store has lost blocks that the journal tells of.
     #[error(

@@ -129,6 +129,11 @@ impl Home {
         self.0.join("office")
     }
 
+    /// The note of where the node's vault was at its last start.
+    pub(crate) fn last_vault(&self) -> PathBuf {
+        self.0.join("last-vault")
+    }
+
     /// The synthetic people as whom anybody may sign in to a demonstration.
     pub fn guests(&self) -> PathBuf {
         self.0.join("guests")

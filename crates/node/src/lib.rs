@@ -22,6 +22,7 @@ mod shared;
 pub mod shell;
 mod signer;
 mod start;
+mod states;
 #[cfg(test)]
 mod testing;
 mod validators;

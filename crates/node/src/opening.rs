@@ -106,13 +106,21 @@ impl OpenedHome {
         let newest = newest.map_or_else(|| "cosigner-0".to_owned(), Into::into);
         for epoch in [Some(&schedule.current), schedule.upcoming.as_ref()].into_iter().flatten() {
             let Some((seat, line)) = epoch.seat(&key).zip(epoch.policy_seat(&key)) else { continue };
+            let has_peer = seat.validator.peer == self.keys.peer.verifying_key().to_bytes();
             if seat.validator.name.as_str() != own_name && names(epoch) {
+                // One key alone has strayed into this home; with two of a seat it is the name that is wrong.
+                if has_peer {
+                    return Err(NodeError::WrongName {
+                        name: own_name.to_owned(),
+                        seat: seat.validator.name.to_string(),
+                    });
+                }
                 return wrong("validator");
             }
             let holds = |secret: &SigningKey| secret.verifying_key().as_bytes() == line.cosigner.public();
             let cosigns = !matches!(journal.trouble, Some(Trouble::JournalLost(_)));
             let fits = [
-                ("peer", seat.validator.peer == self.keys.peer.verifying_key().to_bytes()),
+                ("peer", has_peer),
                 ("log", *line.log.public() == self.keys.log.verifying_key().to_bytes()),
                 (newest.as_str(), !cosigns || cosigners.iter().any(|(_, secret)| holds(secret))),
             ];

@@ -7,6 +7,8 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    fs,
+    path::PathBuf,
     sync::Arc,
     time::Duration,
 };
@@ -16,7 +18,7 @@ use plenary_procedure::{
     execute::Base as _,
     people::erasure::ErasureAcknowledge,
     record::RecordType,
-    state::{Destroyed, Erasure, Noun, Participant},
+    state::{Destroyed, Erasure, Participant},
     values::{Pid, Text},
 };
 use plenary_rpc::view::{Submission, View as LedgerView};
@@ -31,10 +33,11 @@ use tracing::{error, info, warn};
 
 use crate::{
     attestor::{self, Attestor},
-    config::Config,
+    config::{Config, VaultConfig},
     error::NodeError,
     home::{Home, HomeError, keyfile},
     shared::Shared,
+    states::state,
 };
 
 /// How often the ledger and the vault are compared.
@@ -83,8 +86,8 @@ pub(crate) struct EntrustedVault {
 impl EntrustedVault {
     /// Opens the vault that the node is entrusted with, if any; the key in `keys/attest` acknowledges.
     pub(crate) fn open(home: &Home, config: &Config) -> Result<Option<Self>, NodeError> {
-        let Some(Text(organization)) = config.vault.organization.clone() else { return Ok(None) };
-        let folder = home.path().join(&config.vault.folder);
+        let entrusted = config.vault.organization.clone().zip(folder(home, &config.vault)?);
+        let Some((Text(organization), folder)) = entrusted else { return Ok(None) };
         let key = keyfile::read(&home.key("attest")).map_err(HomeError::from)?;
         let node = Name::parse(&config.name).ok_or_else(|| NodeError::Nameless(config.name.clone()))?;
         let is_new = !Vault::lies_in(&folder);
@@ -94,9 +97,29 @@ impl EntrustedVault {
             // Erasures are acknowledged from this one, whatever another holds.
             warn!(vault = %folder.display(), "an empty vault is begun; if there is one already, correct vault.folder");
         }
+        let place = config.vault.folder.as_os_str().as_encoded_bytes();
+        if fs::read(home.last_vault()).ok().as_deref() != Some(place) {
+            home.write(&home.last_vault(), place)?;
+        }
         info!(vault = %folder.display(), %organization, "this node is entrusted with a vault");
         Ok(Some(Self { vault, node, attestor: Attestor { organization, key } }))
     }
+}
+
+/// The folder of the node's vault, if it is entrusted with one.
+///
+/// A node that has had a vault begins no other by itself: with a disk that is not mounted, or a mistyped folder, it
+/// would acknowledge erasures from an empty one while the names are still held.
+pub(crate) fn folder(home: &Home, config: &VaultConfig) -> Result<Option<PathBuf>, NodeError> {
+    if config.organization.is_none() {
+        return Ok(None);
+    }
+    let (folder, note) = (home.path().join(&config.folder), home.last_vault());
+    if Vault::lies_in(&folder) || !note.exists() {
+        return Ok(Some(folder));
+    }
+    let last = fs::read(&note).map_err(|error| HomeError::Io { path: note.clone(), error })?;
+    Err(NodeError::VaultGone { folder, last: home.path().join(&*String::from_utf8_lossy(&last)), note })
 }
 
 /// The task that looks after a node's vault.
@@ -340,9 +363,4 @@ fn commitments(record: &Record, pid: &Pid) -> Vec<Digest> {
     let is_theirs = named.and_then(|named| named.as_str()) == Some(pid.as_name().as_str());
     let fields = record.body.get("commitments").filter(|_| is_theirs).and_then(|fields| fields.as_object());
     fields.into_iter().flat_map(|fields| fields.values()).filter_map(|value| Digest::parse(value.as_str()?)).collect()
-}
-
-fn state<T: Noun>(view: &View<'_>, path: &str) -> Result<Option<T>, VaultMaintenanceError> {
-    let subject = Subject::parse(path).ok_or(VaultMaintenanceError::Unsound("a subject"))?;
-    Ok(view.state(&subject)?.and_then(T::take))
 }

@@ -43,7 +43,9 @@ pub(super) fn of_node(error: &NodeError) -> Exit {
         | NodeError::Nameless(_)
         | NodeError::Mail(_)
         | NodeError::Office(_)
+        | NodeError::VaultGone { .. }
         | NodeError::WrongKey { .. }
+        | NodeError::WrongName { .. }
         | NodeError::Listen { .. }
         | NodeError::PublicUrl(_) => Exit::Configuration,
     }

@@ -130,6 +130,37 @@ fn a_node_can_be_asked_wherever_it_listens() {
     }
 }
 
+#[test]
+fn a_node_whose_vault_is_gone_begins_no_other_by_itself() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 2");
+    machine.must(&format!("testnet stop {PATIENT}"));
+    let home = Home::new(machine.node(PATIENT));
+    machine.must(&format!("key new --file {} --no-passphrase", home.key("attest").display()));
+    let (settings, vault, moved) =
+        (home.path().join("node.toml"), home.path().join("vault"), home.path().join("moved"));
+    replace(&settings, "[web]", "[vault]\norganization = \"tsb\"\nfolder = \"vault\"\n[web]");
+    let run = || ["start", "stop"].map(|verb| machine.must(&format!("testnet {verb} {PATIENT}")));
+    run();
+
+    // As with a disk that is not mounted, the folder is there and empty.
+    fs::rename(&vault, &moved).unwrap();
+    fs::create_dir(&vault).unwrap();
+    for command in ["doctor --home", "verify home", "start --home"] {
+        let done = machine.type_in(&format!("{command} {}", home.path().display()));
+        assert!(done.code == Some(3) && done.said().contains("no vault is found in"), "{command}: {}", done.said());
+    }
+    assert_eq!(fs::read_dir(&vault).unwrap().count(), 0);
+
+    replace(&settings, "folder = \"vault\"", "folder = \"moved\"");
+    run();
+    fs::remove_dir_all(&moved).unwrap();
+    machine.says("", 3, &[&format!("had one in {}", moved.display()), "last-vault"]);
+    fs::remove_file(home.path().join("last-vault")).unwrap();
+    run();
+    assert!(moved.join("records").is_dir());
+}
+
 /// Validators that are away, and a port where nobody is.
 fn check_others(machine: &Machine) {
     machine.must("testnet stop university-c");
@@ -186,6 +217,8 @@ fn check_home(machine: &Machine) {
     machine.says_with("node.toml", unknown, 3, &["FAIL  settings", "\"web.pubic_url\"", "do you mean web.public_url?"]);
     let bare = |path: &Path| replace(path, "[web]", "[web]\npublic_url = \"ledger.example.org\"");
     machine.says_with("node.toml", bare, 3, &["FAIL  settings", "web.public_url", "do: give http:// or https://"]);
+    let copied = |path: &Path| replace(path, "name = \"operator-a\"", "name = \"secretariat\"");
+    machine.says_with("node.toml", copied, 3, &["FAIL  start", "another validator's", "write name = \"operator-a\""]);
     let open = |path: &Path| fs::set_permissions(path, Permissions::from_mode(0o644)).unwrap();
     machine.says_with("keys/validator", open, 4, &["FAIL  keys", "has mode 0644", "do: chmod 600"]);
     let other = |path: &Path| replace(path, "for trials", "for trifles");

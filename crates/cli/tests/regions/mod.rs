@@ -23,9 +23,10 @@ use plenary_vault::vault::{self, Person, Vault};
 
 /// What of a folder holds nothing of the ledger: settings, the file that is locked, the last process, the socket for
 /// orders, what the node has told, and how far it has looked for approvals, which it looks for anew if that is damaged.
-/// Nor do the guests, or the key for attestations, which the node reads when it starts.
+/// Nor do the guests, the key for attestations, or where the vault was, which the node reads when it starts.
 /// Beginnings of documents are none either: their bytes count once all are there.
-const DEAD: [&str; 8] = ["node.toml", "guests", "keys/attest", "lock", "pid", "admin", "log", "dossiers/looked"];
+const DEAD: [&str; 9] =
+    ["node.toml", "guests", "keys/attest", "last-vault", "lock", "pid", "admin", "log", "dossiers/looked"];
 
 /// Documents that are damaged; all are read alike.
 const DOCUMENTS: usize = 10;

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use plenary_core::{Digest, Subject, TreeHead};
 use plenary_procedure::{
     execute::Base as _,
-    state::{Erasure, Noun, Participant},
+    state::{Erasure, Participant},
 };
 use plenary_shelf::{Condition, take_stock};
 use plenary_store::{Error as StoreError, Fate, Store, Verified, View};
@@ -25,8 +25,9 @@ use crate::{
         rebuild::{Listener, rebuild},
     },
     shared::status::Trouble,
+    states::state,
     validators::Schedule,
-    vault::people,
+    vault::{self, people},
 };
 
 /// What the home of a stopped node holds, all of which was found sound.
@@ -144,10 +145,7 @@ fn named(view: &View<'_>) -> Result<BTreeMap<Digest, Fate>, StoreError> {
 
 /// Opens all that the vault holds, and compares it with the commitments on the ledger.
 fn vault(home: &Home, config: &VaultConfig, view: &View<'_>) -> Result<Option<BTreeMap<Subject, Holding>>, NodeError> {
-    let folder = home.path().join(&config.folder);
-    if config.organization.is_none() {
-        return Ok(None);
-    }
+    let Some(folder) = vault::folder(home, config)? else { return Ok(None) };
     let mut found = BTreeMap::new();
     if !folder.exists() {
         return Ok(Some(found));
@@ -169,9 +167,4 @@ fn vault(home: &Home, config: &VaultConfig, view: &View<'_>) -> Result<Option<BT
         }
     }
     Ok(Some(found))
-}
-
-fn state<T: Noun>(view: &View<'_>, path: &str) -> Result<Option<T>, StoreError> {
-    let state = Subject::parse(path).map(|subject| view.state(&subject)).transpose()?.flatten();
-    Ok(state.and_then(T::take))
 }

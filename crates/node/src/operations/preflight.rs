@@ -16,6 +16,7 @@ use crate::{
     },
     shared::status::Trouble,
     validators::Schedule,
+    vault,
 };
 
 impl NodeError {
@@ -48,6 +49,7 @@ pub fn examine(home: &Home, settings: &Settings, told: Listener<'_>) -> Result<O
 
 fn look(home: &Home, settings: &Settings, told: Listener<'_>) -> Result<Outlook, NodeError> {
     let opened = OpenedHome::read(home, settings.config.clone(), Mode::Validator)?;
+    vault::folder(home, &opened.config.vault)?;
     rebuild(home, told)?;
     if !home.data().exists() {
         // The ledger is founded at the first start; until then a founder has a journal alone.
