@@ -5,6 +5,7 @@ pub(crate) mod counters;
 pub(crate) mod evidence;
 pub(crate) mod health;
 pub(crate) mod intake;
+mod named;
 mod office_keys;
 pub(crate) mod programs;
 pub(crate) mod stages;
@@ -73,8 +74,8 @@ pub(crate) struct Shared {
     /// The key that this node signs blocks with when it has a seat, unless it only follows.
     signs: OnceLock<ValidatorKey>,
     schedule: RwLock<Arc<Schedule>>,
-    /// Where the other nodes are, by the names of their validators.
-    addresses: BTreeMap<String, SocketAddr>,
+    /// The settings that the node was started with.
+    config: Config,
     /// Nodes that the ledger as it is here may not know yet, and where they are.
     entries: BTreeMap<PeerName, SocketAddr>,
 }
@@ -106,7 +107,7 @@ impl Shared {
             store,
             signs: signs.map_or_else(OnceLock::new, OnceLock::from),
             schedule: RwLock::new(Arc::new(schedule)),
-            addresses: config.net.peers.clone(),
+            config: config.clone(),
             entries,
         };
         (Arc::new(shared), submitted)
@@ -153,7 +154,7 @@ impl Shared {
 
     /// Where a node is, if this one was told.
     fn address(&self, seat: &ValidatorSeat) -> Option<SocketAddr> {
-        let named = self.addresses.get(seat.validator.name.as_str());
+        let named = self.config.net.peers.get(seat.validator.name.as_str());
         named.or_else(|| self.entries.get(&seat.peer)).copied()
     }
 

@@ -131,6 +131,49 @@ fn a_node_can_be_asked_wherever_it_listens() {
 }
 
 #[test]
+fn what_the_settings_name_is_looked_up_on_the_ledger() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 2");
+    machine.register("acme", "");
+    let home = Home::new(machine.node(PATIENT));
+    machine.must(&format!("key new --file {} --no-passphrase", home.key("attest").display()));
+    let path = home.path().join("node.toml");
+    let sound = fs::read_to_string(&path).unwrap();
+    let start_with = |text: &str| {
+        machine.must(&format!("testnet stop {PATIENT}"));
+        fs::write(&path, text).unwrap();
+        machine.must(&format!("testnet start {PATIENT}"));
+    };
+    let named = |(organization, sender): (&str, &str), holder: &str| {
+        format!(
+            "{sound}\n[web.sites]\n{organization} = \"https://ledger.example.org\"\n\
+             [vault]\norganization = \"{holder}\"\nshared_with = \"{organization}\"\n\
+             [mail]\nsender = \"{sender}\"\n[mail.organizations]\n{organization} = \"office@example.org\"\n"
+        )
+    };
+
+    let mistyped = named(("amce", "secretary"), "tbs").replace("\"operator-a\"", "\"operator\"");
+    start_with(&mistyped.replace("[web]", "[web]\ngroup = \"fgdlt\""));
+    let slips = [
+        "warn  settings",
+        "name is \"operator\", and this node's seat is operator-a",
+        "web.group names \"fgdlt\"",
+        "vault.organization names \"tbs\"",
+        "vault.shared_with names \"amce\"",
+        "web.sites names \"amce\"",
+        "mail.organizations names \"amce\"",
+        "mail.sender names \"secretary\"",
+        "do: correct node.toml",
+    ];
+    machine.says("", 0, &slips);
+
+    start_with(&named(("acme", "secretariat"), "tsb"));
+    let alone =
+        "settings       tsb has entrusted no key to a node \"operator-a\", so that it acknowledges no erasure\n";
+    machine.says("", 0, &[alone]);
+}
+
+#[test]
 fn a_node_whose_vault_is_gone_begins_no_other_by_itself() {
     let machine = Machine::new();
     machine.must("testnet up --bare --validators 2");

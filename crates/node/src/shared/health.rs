@@ -57,6 +57,7 @@ impl Shared {
             .chain(self.succession())
             .chain(self.first_edition())
             .chain(self.office_keys())
+            .chain(self.settings(&status))
             .collect()
     }
 

@@ -77,6 +77,7 @@ pub fn warning(check: &str, words: &str) -> Option<&'static str> {
             "once the founders are registered, operators of a quorum put the newest one in force: plenary network \
              edition writes the form",
         ),
+        "settings" => Some("correct node.toml and start the node anew, or have what it names recorded"),
         "next-edition" => Some("install a newer version of plenary on this machine before then"),
         "next-keys" => Some(
             "each operator publishes their own: plenary validators prepare, then plenary record make \
