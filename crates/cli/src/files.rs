@@ -13,6 +13,14 @@ use plenary_node::home::{self, sync_parent};
 
 use crate::problem::Problem;
 
+/// How files begin that this program never writes in place of another, and that may be the only copy.
+const PRECIOUS: [(&[u8], &str); 4] = [
+    (b"-----BEGIN OPENSSH PRIVATE KEY", "a private key"),
+    (b"%PDF-", "a document"),
+    (b"PK\x03\x04", "a document or a ZIP archive"),
+    (b"\xD0\xCF\x11\xE0", "a document"),
+];
+
 /// Reads a file of `limit` bytes at most.
 pub fn read_file(path: &Path, limit: usize) -> Result<Vec<u8>, Problem> {
     read_within(path, limit).map_err(|error| Problem::file(path, error))
@@ -57,10 +65,26 @@ pub fn read_within(path: &Path, limit: usize) -> io::Result<Vec<u8>> {
 
 /// Puts a file in place as a whole and on the disk, so that neither a reader nor a power cut leaves half of it.
 pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Problem> {
+    if let Some(kind) = irreplaceable(path) {
+        return Err(Problem::taken(format!("{} is {kind}, and stays as it is", path.display()), "name another file"));
+    }
     let part = path.with_added_extension("part");
     let written = File::create(&part).and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()));
     let placed = written.and_then(|()| fs::rename(&part, path)).and_then(|()| sync_parent(path));
     placed.map_err(|error| Problem::file(path, error))
+}
+
+/// What is at `path`, if nobody can have meant to write in its place.
+fn irreplaceable(path: &Path) -> Option<&'static str> {
+    let there = fs::metadata(path).ok().filter(|there| !there.is_dir())?;
+    // Root would put a file in place of /dev/null, or of the link /dev/stdout wherever that leads.
+    if !there.is_file() || path.parent() == Some(Path::new("/dev")) {
+        return Some("a device or a pipe");
+    }
+    let mut beginning = Vec::new();
+    File::open(path).ok()?.take(64).read_to_end(&mut beginning).ok()?;
+    let beginning = beginning.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&beginning);
+    PRECIOUS.into_iter().find(|(mark, _)| beginning.starts_with(mark)).map(|(_, kind)| kind)
 }
 
 /// Makes a folder and those above it, so that they outlive a power cut.
@@ -97,5 +121,31 @@ mod tests {
         fs::write(&file, "abc").unwrap();
         assert_eq!(read_file(&file, 3).unwrap(), b"abc");
         assert!(read_file(&file, 2).is_err());
+    }
+
+    #[test]
+    fn keys_and_documents_are_not_replaced() {
+        //    what is there, stays
+        check(b"edition = 2\n", false);
+        check(b"", false);
+        check(b"-----BEGIN OPENSSH PRIVATE KEY-----\n", true);
+        check(b"\xEF\xBB\xBF-----BEGIN OPENSSH PRIVATE KEY-----\r\n", true);
+        check(b"%PDF-1.7", true);
+        check(b"PK\x03\x04word", true);
+        check(b"\xD0\xCF\x11\xE0\xA1", true);
+        fn check(there: &[u8], stays: bool) {
+            let file = tempfile::NamedTempFile::new().unwrap();
+            fs::write(&file, there).unwrap();
+            assert_eq!(replace(file.path(), b"new").is_err(), stays, "{there:?}");
+            assert_eq!(fs::read(&file).unwrap(), if stays { there } else { b"new" });
+        }
+    }
+
+    #[test]
+    fn what_is_no_file_is_not_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let socket = folder.path().join("socket");
+        let _listener = std::os::unix::net::UnixListener::bind(&socket).unwrap();
+        assert!(replace(&socket, b"new").is_err() && !socket.is_file());
     }
 }

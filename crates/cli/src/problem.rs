@@ -74,6 +74,14 @@ pub enum Problem {
         /// The file.
         path: PathBuf,
     },
+    /// Something is in the way that must not be moved away or replaced.
+    #[error("{what}")]
+    Taken {
+        /// What is there.
+        what: String,
+        /// What to do.
+        remedy: String,
+    },
     /// The ledger holds no such thing.
     #[error("{what}")]
     NotFound {
@@ -258,6 +266,11 @@ impl Problem {
         Self::NotFound { what: what.into(), remedy: remedy.into() }
     }
 
+    /// Something that is there, and is to stay.
+    pub fn taken(what: impl Into<String>, remedy: impl Into<String>) -> Self {
+        Self::Taken { what: what.into(), remedy: remedy.into() }
+    }
+
     /// A file that could not be read or written.
     pub fn file(path: impl Into<PathBuf>, error: io::Error) -> Self {
         let path = path.into();
@@ -283,7 +296,7 @@ impl Problem {
             Self::Settings { .. } | Self::NoHome | Self::OtherLedger { .. } => Exit::Configuration,
             Self::Testnet(error) => error.exit(),
             Self::LocalNode(error) => exits::of_node(error),
-            Self::Key(KeyProblem::Exists { .. }) | Self::FileExists { .. } => Exit::Conflict,
+            Self::Key(KeyProblem::Exists { .. }) | Self::FileExists { .. } | Self::Taken { .. } => Exit::Conflict,
             Self::Key(_) | Self::File { .. } => Exit::Key,
             Self::FileMissing { .. } | Self::NotFound { .. } => Exit::NotFound,
             Self::Node(ClientError::Address(_)) => Exit::Configuration,
@@ -347,9 +360,10 @@ impl Problem {
 
     fn explanation(&self) -> Explanation {
         match self {
-            Self::Usage { remedy, .. } | Self::NotFound { remedy, .. } | Self::RecordStep { remedy, .. } => {
-                Explanation::remedy(remedy)
-            }
+            Self::Usage { remedy, .. }
+            | Self::NotFound { remedy, .. }
+            | Self::Taken { remedy, .. }
+            | Self::RecordStep { remedy, .. } => Explanation::remedy(remedy),
             Self::InTheWay { deliverable, obstacles } if obstacles.is_empty() => Explanation::new(
                 "no call on it awaits its outcome",
                 format!("plenary deliverable show {deliverable} tells where it stands"),
