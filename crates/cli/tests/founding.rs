@@ -412,6 +412,14 @@ fn an_invitation_is_compared_and_taken_up_once() {
         2,
         "no address",
     );
+    let with_other = "plenary network create founding.toml node/request.toml twin/request.toml --out x";
+    fails("plenary init --home twin --name twin --org twin --address $ADDRESS", 0, "");
+    fails(with_other, 0, "operator-a and twin are both at");
+    fails(&format!("sed -i \"s/$ADDRESS/0.0.0.0:26701/\" twin/request.toml; {with_other}"), 0, "nobody can call twin");
+    fails("plenary network create founding.toml node/request.toml --out tsb", 7, "tsb is a private key");
+    let init = "plenary init --home twin --name twin --org twin";
+    fails(init, 7, "twin/node.toml is there already: this is a node's home");
+    fails(&format!("rm twin/node.toml; {init}"), 7, "twin/keys/validator is there already");
 
     let fingerprint = "$(plenary network genesis show invitation | sed -n 's/^fingerprint  //p')";
     let join = format!("plenary network join invitation --home node --anchor {fingerprint}");
@@ -419,7 +427,10 @@ fn an_invitation_is_compared_and_taken_up_once() {
     fails("sed -i \"s/$ADDRESS/127.0.0.1:26701/\" node/node.toml; grep -c 26701 node/node.toml", 0, "1");
     fails(&join, 0, "next: plenary start --home node");
     fails("grep \"listen = .$ADDRESS\" node/node.toml", 0, "listen");
-    fails(&join, 7, "node/genesis");
+    fails(&join, 7, "has joined this ledger already, as node/genesis says");
+    let another = "sed s/fg-dlt.example/fg-x.example/ founding.toml > x.toml; \
+                   plenary network create x.toml node/request.toml --out x; plenary network join x --home node";
+    fails(another, 7, "has joined another ledger already");
     // Whoever has lost the journal does not get a new one for the old key.
     fails(&format!("rm node/genesis node/journal; {join}"), 4, "it is missing");
 }

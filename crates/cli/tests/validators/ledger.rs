@@ -254,13 +254,14 @@ impl Ledger {
         panic!("{what} does not come\n{}", logs.concat());
     }
 
-    /// Puts `names` in office; `signers` are the operators who sign, the first one drafts.
-    pub(crate) fn change(&self, names: &[&str], newcomer: Option<&str>, signers: &[&str]) {
-        self.draft_change(names, newcomer, signers[0]);
+    /// Puts `names` in office; `signers` are the operators who sign, the first one drafts, and is told this.
+    pub(crate) fn change(&self, names: &[&str], newcomer: Option<&str>, signers: &[&str]) -> String {
+        let said = self.draft_change(names, newcomer, signers[0]);
         self.sign_change(signers);
+        said
     }
 
-    pub(crate) fn draft_change(&self, names: &[&str], newcomer: Option<&str>, by: &str) {
+    pub(crate) fn draft_change(&self, names: &[&str], newcomer: Option<&str>, by: &str) -> String {
         let url = self.url(by);
         let mut line = format!("validators change {} --out change.toml --node {url}", names.join(" "));
         if let Some(name) = newcomer {
@@ -268,7 +269,7 @@ impl Ledger {
             self.must(&format!("validators attend --home {} --out presence --node {own}", self.home(name).display()));
             line.push_str(" --presence presence");
         }
-        self.must(&line);
+        self.must(&line).talk
     }
 
     pub(crate) fn sign_change(&self, signers: &[&str]) {

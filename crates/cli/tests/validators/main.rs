@@ -72,7 +72,9 @@ fn validators_join_are_replaced_and_leave_under_load() {
         ledger.prepare(name, "operator-a");
     }
     let next = ["secretariat", "operator-a", "regulator-b", "newcomer-d", "newcomer-e"];
-    ledger.change(&next, Some("newcomer-e"), &["operator-a", "secretariat", "regulator-b", "newcomer-d"]);
+    let said = ledger.change(&next, Some("newcomer-e"), &["operator-a", "secretariat", "regulator-b", "newcomer-d"]);
+    let told = "joins      newcomer-e\nleaves     university-c\nafterwards 4 of 5 validators must run";
+    assert!(said.starts_with(told) && !said.contains("warn"), "{said}");
     for name in ["secretariat", "operator-a", "regulator-b", "newcomer-e"] {
         receipts.push(ledger.load(name));
     }

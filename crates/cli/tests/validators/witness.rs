@@ -46,7 +46,8 @@ fn change_without_witness(ledger: &Ledger) {
         let line = format!("record make validators.prepare keys-{name}.toml --key key-{name} --as operator");
         without_receipt(ledger, &format!("{line} --node {url}"));
     }
-    ledger.must(&format!("validators change {} --out change.toml --node {url}", FOUNDERS.join(" ")));
+    let said = ledger.must(&format!("validators change {} --out change.toml --node {url}", FOUNDERS.join(" "))).talk;
+    assert!(said.contains("every witness is needed"), "{said}");
     let with: String = DRAFTERS[1..].iter().map(|signer| format!(" --with operator={signer}")).collect();
     let line = format!("record make validators.change change.toml --key key-operator-a --as operator{with}");
     let record = written(&ledger.must(&format!("{line} --node {url}")));

@@ -1,5 +1,7 @@
 //! `plenary init`: makes the home of a node, with its keys and settings.
 
+use std::path::Path;
+
 use plenary_core::{Name, ValidatorKey};
 use plenary_node::{
     config::{self, Config},
@@ -20,7 +22,14 @@ use crate::{
 pub fn run(args: &InitArgs, options: &Options, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let home = Home::new(settings::home(options.home.as_deref(), machine)?);
     let path = home.path().join(config::FILE_NAME);
-    let Some(before) = config::vacant(home.path()) else { return Err(Problem::FileExists { path }) };
+    let taken = |file: &Path| {
+        let remedy = "name another folder with --home for a new node; the settings of this one are in its node.toml";
+        Problem::taken(format!("{} is there already: this is a node's home", file.display()), remedy)
+    };
+    let before = config::vacant(home.path()).ok_or_else(|| taken(&path))?;
+    if home.key("validator").exists() {
+        return Err(taken(&home.key("validator")));
+    }
     let mut typed = args.settings.0.clone();
     let name = typed.get("name").ok_or_else(|| Problem::usage("the node has no name", "give it one with --name"))?;
     let (name, org): (Name, Name) = (parse("--name", name)?, parse("--org", &args.org)?);

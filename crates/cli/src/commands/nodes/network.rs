@@ -45,7 +45,7 @@ use crate::{
         founding::{self, Foundation, Request},
         listening::{ALONE, listening},
         rebuild, start,
-        validators::Register,
+        validators::{Register, bears},
     },
     exit::Exit,
     files::{named, read_file, read_text, replace},
@@ -192,6 +192,19 @@ impl Invitation {
         if path.is_dir() { replace(&path.join(IN_FOLDER), &self.to_bytes()) } else { replace(path, &self.to_bytes()) }
     }
 
+    /// The addresses at which the nodes will not be found.
+    fn doubts(&self) -> Vec<String> {
+        let (mut doubts, mut first) = (Vec::new(), BTreeMap::new());
+        for Node { name, address, .. } in &self.nodes {
+            if address.ip().is_unspecified() || address.port() == 0 {
+                doubts.push(format!("nobody can call {name} at {address}: give the address at which others reach it"));
+            } else if let Some(other) = first.insert(address, name) {
+                doubts.push(format!("{other} and {name} are both at {address}: correct the address of one"));
+            }
+        }
+        doubts
+    }
+
     fn to_bytes(&self) -> Vec<u8> {
         let nodes = self.nodes.iter().map(|node| format!("{} {} {}\n", node.name, node.peer, node.address));
         [self.line.clone(), nodes.collect::<String>().into_bytes()].concat()
@@ -327,6 +340,7 @@ fn show_terms(invitation: &Invitation, screen: &mut Screen<'_>) -> Result<(), Pr
         rows.push(vec![validator.name.to_string(), validator.organization.to_string(), validator.key.to_hex()]);
     }
     screen.show(&table(&["validator", "organisation", "key"], rows))?;
+    screen.warn(&invitation.doubts());
     screen.show(&bears(genesis.validators.len()))
 }
 
@@ -339,15 +353,6 @@ fn terms_as_json(invitation: &Invitation) -> Value {
         "validators": genesis.validators.iter().map(|it| it.name.to_string()).collect::<Vec<_>>(),
         "quorum": quorum_of(genesis.validators.len()),
     })
-}
-
-/// How many validators must run, and how many may be away.
-fn bears(validators: usize) -> String {
-    let needed = quorum_of(validators);
-    match validators.saturating_sub(needed) {
-        0 => format!("all {validators} validators must run: one that is away stops the ledger; of 4 one may be away"),
-        spare => format!("{needed} of {validators} validators must run: {spare} may be away"),
-    }
 }
 
 /// Checks that a ledger has the published fingerprint, and shows the result.
@@ -407,7 +412,12 @@ fn join(
             bring_log(path, home, &invitation.ledger(), screen)?;
             return screen.done(&start::command(home));
         }
-        return Err(Problem::FileExists { path: home.genesis() });
+        let (which, remedy) = match is_same {
+            true => ("this", start::command(home)),
+            false => ("another", "a home is for one ledger: plenary init --home FOLDER makes one for this".to_owned()),
+        };
+        let what = format!("the node has joined {which} ledger already, as {} says", home.genesis().display());
+        return Err(Problem::taken(what, remedy));
     }
     let is_founder = is_seated(home, &invitation.genesis)?;
     match anchor {
@@ -513,6 +523,7 @@ fn invite(
         Backup::at(out).create(home, &mut |now| rebuild::tell(now, screen))?;
     }
     invitation.write(out)?;
+    screen.warn(&invitation.doubts());
     screen.show(&format!("{}\nfingerprint  {}", out.display(), invitation.ledger()))?;
     screen.json(&json!({ "file": out.display().to_string(), "fingerprint": invitation.ledger().to_string() }))?;
     screen.next(&format!("plenary network join {}    (at the newcomer, who is then let in by a record)", quoted(out)));
@@ -522,18 +533,6 @@ fn invite(
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn who_may_be_away_is_said() {
-        //    validators, words
-        check(1, "all 1 validators must run");
-        check(3, "all 3 validators must run");
-        check(4, "3 of 4 validators must run: 1 may be away");
-        check(7, "5 of 7 validators must run: 2 may be away");
-        fn check(validators: usize, words: &str) {
-            assert!(bears(validators).starts_with(words), "{}", bears(validators));
-        }
-    }
 
     #[test]
     fn the_example_is_a_founding_form() {

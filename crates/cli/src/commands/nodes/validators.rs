@@ -11,7 +11,7 @@ use std::{
 
 use plenary_core::{
     Continuation, Cosignature, Demand, Genesis, Name, Policy, Receipt, Seat as PolicySeat, Subject, ValidatorKey,
-    Witness,
+    Witness, policy::quorum_of,
 };
 use plenary_node::{
     home::{Home, journal::JournalFile, keyfile},
@@ -351,8 +351,34 @@ fn change(
     let place = |name: &Text<Name>| validators.iter().position(|seat| seat.name == *name);
     presences.sort_by_key(|presence| place(&presence.validator));
     let epoch = register.epoch.saturating_add(1);
+    tell_difference(&register.seats, &validators, screen);
+    if let Demand { needed: needed @ 1.., witnesses } = policy.demand()
+        && *needed == witnesses.len()
+    {
+        screen
+            .warn(&["every witness is needed: once one is lost for good, no receipt is complete any more".to_owned()]);
+    }
     let body = ValidatorsChange { epoch, policy: policy.to_string(), validators, presences };
     write_form(RecordType::VALIDATORS_CHANGE, &body, out, screen)
+}
+
+/// A form names who validates afterwards, and so does not show whom it leaves out.
+fn tell_difference(before: &[Seat], after: &[Seat], screen: &mut Screen<'_>) {
+    for (words, these, those) in [("joins", after, before), ("leaves", before, after)] {
+        for seat in these.iter().filter(|seat| those.iter().all(|other| other.name != seat.name)) {
+            screen.say(&format!("{words:<10} {}", seat.name));
+        }
+    }
+    screen.say(&format!("afterwards {}", bears(after.len())));
+}
+
+/// How many validators must run, and how many may be away.
+pub(super) fn bears(validators: usize) -> String {
+    let needed = quorum_of(validators);
+    match validators.saturating_sub(needed) {
+        0 => format!("all {validators} validators must run: one that is away stops the ledger; of 4 one may be away"),
+        spare => format!("{needed} of {validators} validators must run: {spare} may be away"),
+    }
 }
 
 /// Writes a body as a form.
@@ -369,4 +395,21 @@ fn write_form<T: Serialize>(
     screen.show(&out.display().to_string())?;
     screen.json(&json!({ "form": out.display().to_string(), "body": body }))?;
     screen.done(&format!("plenary record make {record_type} {}", quoted(out)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn who_may_be_away_is_said() {
+        //    validators, words
+        check(1, "all 1 validators must run");
+        check(3, "all 3 validators must run");
+        check(4, "3 of 4 validators must run: 1 may be away");
+        check(7, "5 of 7 validators must run: 2 may be away");
+        fn check(validators: usize, words: &str) {
+            assert!(bears(validators).starts_with(words), "{}", bears(validators));
+        }
+    }
 }
