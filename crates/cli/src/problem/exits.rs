@@ -89,7 +89,7 @@ pub(super) fn of_backup(error: &BackupError) -> Exit {
         BackupError::Silent { .. } => Exit::Unreachable,
         BackupError::Damaged { .. } | BackupError::Block { .. } | BackupError::Head(_) => Exit::ContentDiffers,
         BackupError::OtherLedger { .. } | BackupError::Refused(_) => Exit::Refused,
-        BackupError::Unsigned => Exit::NotFound,
+        BackupError::Incomplete { .. } | BackupError::Unsigned => Exit::NotFound,
         BackupError::Node(error) => of_node(error),
     }
 }

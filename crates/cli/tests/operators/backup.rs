@@ -114,5 +114,9 @@ fn what_is_damaged_or_in_the_way_is_not_restored() {
             .contains("node.toml is there already")
     );
     fs::remove_dir_all(restored.join("keys")).unwrap();
+    for (folder, lacks) in [(&home, "ledger"), (&restored, "node.toml")] {
+        let said = machine.fails(&format!("backup verify {}", folder.display()), 5);
+        assert!(said.contains(&format!("{lacks} is missing\n  do: name the folder")), "{said}");
+    }
     machine.must("backup restore backup --home restored");
 }

@@ -59,6 +59,12 @@ pub enum BackupError {
         /// What the system says.
         error: io::Error,
     },
+    /// The folder lacks a file of a backup.
+    #[error("{path} is missing\n  do: name the folder as plenary has written it, with all its files; a node's home is no backup", path = path.display())]
+    Incomplete {
+        /// The file.
+        path: PathBuf,
+    },
     /// Something is there already.
     #[error("{path} is there already\n  do: give another path, or move that away", path = path.display())]
     Exists {
@@ -193,14 +199,19 @@ impl Backup {
 
     /// The genesis line.
     pub fn genesis(&self) -> Result<Vec<u8>, BackupError> {
-        read(&self.0.join("genesis"))
+        read(&self.part("genesis")?)
     }
 
     /// The node's settings.
     pub fn config(&self) -> Result<Config, BackupError> {
-        // A file that is not there is told as one of a backup, not as one of a home.
-        read(&self.0.join(FILE_NAME))?;
+        read(&self.part(FILE_NAME)?)?;
         Ok(Config::read(&self.0).map_err(NodeError::from)?)
+    }
+
+    /// One of its files, unless that is known to be missing.
+    fn part(&self, name: &str) -> Result<PathBuf, BackupError> {
+        let path = self.0.join(name);
+        if path.try_exists().unwrap_or(true) { Ok(path) } else { Err(BackupError::Incomplete { path }) }
     }
 
     /// Checks everything that is in the backup: the ledger is played again into a folder that is removed afterwards.
@@ -297,7 +308,7 @@ impl Backup {
     }
 
     fn ledger(&self) -> Result<Frames, BackupError> {
-        let path = self.0.join("ledger");
+        let path = self.part("ledger")?;
         let file = File::open(&path).map_err(io_of(&path))?;
         Ok(Frames { file: BufReader::new(file), path })
     }
