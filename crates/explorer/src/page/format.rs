@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use plenary_core::Date;
+use plenary_procedure::values::Pid;
 
 const MONTHS: [&str; 12] = [
     "January",
@@ -93,8 +94,11 @@ pub(crate) fn title(word: &str) -> String {
     if word == "itu" { word.to_uppercase() } else { capital(&plain(word)) }
 }
 
-/// A text with a capital letter first.
+/// A text with a capital letter first, unless it begins with a subject or a pid, which would be another one so.
 pub(crate) fn capital(text: &str) -> String {
+    if text.split(' ').next().is_some_and(|first| first.contains('/') || Pid::parse(first).is_some()) {
+        return text.to_owned();
+    }
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
@@ -136,6 +140,14 @@ mod tests {
         assert_eq!(day("soon"), "soon");
         assert_eq!(day("2017-13-01"), "2017-13-01");
         assert_eq!(day("é–é–é–"), "é–é–é–");
+    }
+
+    #[test]
+    fn a_sentence_leaves_an_id_as_it_is() {
+        assert_eq!(capital("meeting 1 is open/closed"), "Meeting 1 is open/closed");
+        for text in ["fg-dlt/meeting/1 is recorded", "b98f46457a8f93c6c8936d27af6a0e02 does not sign"] {
+            assert_eq!(capital(text), text);
+        }
     }
 
     #[test]
