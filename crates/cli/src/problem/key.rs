@@ -37,6 +37,12 @@ pub enum KeyProblem {
         /// The file.
         path: PathBuf,
     },
+    /// A private key would get the name of a file that people pass on.
+    #[error("a name that ends in .pub is for the public half, which others get")]
+    NamedAsPublic {
+        /// The file.
+        path: PathBuf,
+    },
     /// A key file is there already.
     #[error("there is a key file already")]
     Exists {
@@ -95,6 +101,10 @@ impl KeyProblem {
             Self::Form { path } => Explanation::new(
                 path.display().to_string(),
                 "use an ssh-ed25519 or sk-ssh-ed25519 key; plenary key new makes one, and PuTTYgen exports a .ppk as one",
+            ),
+            Self::NamedAsPublic { path } => Explanation::new(
+                format!("nothing was written to {}", path.display()),
+                format!("give --file {}; the public half is written beside it", quoted(path.with_extension(""))),
             ),
             Self::Exists { path } => {
                 Explanation::new(path.display().to_string(), "use it, or give another path with --file")

@@ -361,6 +361,28 @@ fn nothing_is_signed_for_another_ledger_than_the_trusted_one() {
 }
 
 #[test]
+fn a_new_key_is_never_named_as_public_and_loses_no_other() {
+    let desk = Desk::new(&serve(&group()), june);
+    let new = |name: &str| format!("key new --no-passphrase --file {}", desk.path(name).display());
+    let read = |name: &str| std::fs::read_to_string(desk.path(name)).ok();
+    let told = desk.fails(&new("mine.pub"), Exit::Key);
+    assert_eq!(read("mine.pub"), None, "whoever is asked for their .pub file would send a private key");
+    assert!(told.contains(&format!("give --file {};", desk.path("mine").display())), "{told}");
+    for aside in ["mine.1.pub", "mine.2.pub"] {
+        desk.file("mine.pub", aside);
+        let made = desk.must(&new("mine"));
+        assert!(made.talk.contains(aside), "{made:?}");
+        assert!(desk.must(&format!("{} --dry-run", new("mine"))).talk.contains("would be refused"));
+        desk.fails(&new("mine"), Exit::Conflict);
+        assert_eq!(read("mine.pub"), Some(made.data));
+        std::fs::remove_file(desk.path("mine")).unwrap();
+    }
+    for aside in ["mine.1.pub", "mine.2.pub"] {
+        assert_eq!(read(aside).as_deref(), Some(aside));
+    }
+}
+
+#[test]
 fn keys_are_made_shown_and_refused() {
     use std::os::unix::fs::PermissionsExt as _;
     let memory = group();

@@ -1,6 +1,9 @@
 //! `plenary key`: makes keys and shows their public halves; never a private one.
 
-use std::{fs, path::PathBuf};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use serde_json::{Value, json};
 
@@ -44,7 +47,13 @@ fn usual_path(session: &Session<'_>) -> Result<PathBuf, Problem> {
 }
 
 fn new(session: &Session<'_>, screen: &mut Screen<'_>, path: PathBuf, is_open: bool) -> Result<Exit, Problem> {
+    if path.extension().is_some_and(|extension| extension == "pub") {
+        return Err(KeyProblem::NamedAsPublic { path }.into());
+    }
     if session.settings.is_dry_run {
+        if path.exists() {
+            screen.warn(&[format!("{} is there already, so this would be refused", path.display())]);
+        }
         screen.say(&format!("a key would be written to {} (dry run)", path.display()));
         screen.json(&json!({ "file": path.display().to_string() }))?;
         return screen.done("the same without --dry-run");
@@ -55,9 +64,25 @@ fn new(session: &Session<'_>, screen: &mut Screen<'_>, path: PathBuf, is_open: b
             "leave --no-input out, or give --no-passphrase",
         ));
     }
+    if path.exists() {
+        return Err(KeyProblem::Exists { path }.into());
+    }
+    set_aside(&path.with_added_extension("pub"), screen)?;
     let key = if is_open { KeyFile::create(&path)? } else { KeyFile::create_protected(&path)? };
     show(screen, &key)?;
     screen.done("plenary key show    (its line is what the secretariat enrols)")
+}
+
+/// Keeps a public key whose private half is not beside it: for a key in an agent or in hardware it is the only file.
+fn set_aside(public: &Path, screen: &mut Screen<'_>) -> Result<(), Problem> {
+    if !public.exists() {
+        return Ok(());
+    }
+    let mut names = (1..=u16::MAX).map(|number| public.with_extension(format!("{number}.pub")));
+    let aside = names.find(|name| !name.exists()).ok_or_else(|| KeyProblem::Exists { path: public.to_owned() })?;
+    fs::rename(public, &aside).map_err(|error| Problem::file(public, error))?;
+    screen.warn(&[format!("{} was there already, and is now {}", public.display(), aside.display())]);
+    Ok(())
 }
 
 fn show(screen: &mut Screen<'_>, key: &KeyFile) -> Result<(), Problem> {
@@ -116,7 +141,7 @@ fn list(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem>
 }
 
 /// Whether a file could be a private key: OpenSSH's own names, and ours.
-fn is_candidate(path: &std::path::Path) -> bool {
+fn is_candidate(path: &Path) -> bool {
     let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
     let is_key = name.starts_with("id_ed25519") || name.starts_with("plenary");
     is_key && !name.ends_with(".pub") && keyfile::mode(path).is_some()
