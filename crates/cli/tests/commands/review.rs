@@ -177,6 +177,27 @@ fn a_refused_attempt_does_not_hide_a_file_s_receipt() {
 }
 
 #[test]
+fn an_edited_file_gets_the_receipt_of_what_it_is_now() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let line = submit(&desk, "Paper");
+    desk.must(&line);
+    let file = desk.path("paper.txt").display().to_string();
+    let (get, show) = (format!("receipt get {file}"), format!("receipt show {file}"));
+    assert!(!desk.must(&get).talk.contains("does not name"));
+    desk.file("paper.txt", "synthetic, and edited");
+    let said = desk.must(&get).talk;
+    assert!(said.contains(&format!("does not name {file} as it is now")), "{said}");
+    assert!(desk.must(&show).data.contains("DLT-I-001"));
+    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic, and edited")).replace("Paper", "Edited"));
+    assert!(!desk.must(&get).talk.contains("does not name"));
+    assert!(desk.must(&show).data.contains("DLT-I-002"));
+    let form = desk.file("paper.toml", "title = \"Edited\"");
+    fs::rename(format!("{file}.receipt"), format!("{form}.receipt")).unwrap();
+    assert!(!desk.must(&format!("receipt get {form}")).talk.contains("does not name"), "a form is no document");
+}
+
+#[test]
 fn who_had_registered_is_told_by_the_vault_or_not_at_all() {
     let memory = group();
     let desk = Desk::new(&serve(&memory), june);

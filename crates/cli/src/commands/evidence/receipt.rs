@@ -51,18 +51,15 @@ fn get(session: &Session<'_>, screen: &mut Screen<'_>, what: &str, out: Option<&
 fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(Digest, ReceiptFolder), Problem> {
     let path = Path::new(what);
     let folder = ReceiptFolder::beside(path);
-    if let Some(record) = folder.record()? {
-        let sent = RecordFile::parse(&record)?.id();
-        // What was sent from here may have been refused, and the file have come in by another way.
-        let instead =
-            if path.is_file() && is_lost(session, sent) { by_content(session, screen, path).ok() } else { None };
-        return Ok((instead.unwrap_or(sent), folder));
-    }
-    if let Some(held) = folder.receipt()? {
-        return Ok((read(&held)?.0.id(), folder));
-    }
+    let kept = match folder.record()? {
+        Some(record) => Some(RecordFile::parse(&record)?),
+        None => folder.receipt()?.map(|held| read(&held)).transpose()?.map(|(record, ..)| record),
+    };
     if path.is_file() {
-        return Ok((by_content(session, screen, path)?, folder));
+        return Ok((of_file(session, screen, path, kept.as_ref())?, folder));
+    }
+    if let Some(kept) = kept {
+        return Ok((kept.id(), folder));
     }
     let id = match Digest::parse(what) {
         Some(id) => id,
@@ -72,6 +69,32 @@ fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(D
     Ok((id, receipt::default_folder(session, id)?))
 }
 
+/// The record of a file, beside which one may be `kept` already.
+///
+/// That one may have been refused, or the file edited since, and the file have come in by another way.
+fn of_file(
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+    path: &Path,
+    kept: Option<&RecordFile>,
+) -> Result<Digest, Problem> {
+    let identity = FileIdentity::of(&read_file(path, document::BYTES_MAX)?);
+    let Some(kept) = kept else { return by_content(session, screen, path, identity) };
+    let named = checks::documents(&kept.record().body);
+    // A form has its receipt beside it too, and is none of the documents that it names.
+    let is_form = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("toml"));
+    let is_of_others = !is_form && !named.is_empty() && named.iter().all(|named| named.file != identity);
+    if (is_of_others || is_lost(session, kept.id()))
+        && let Ok(instead) = by_content(session, screen, path, identity)
+    {
+        return Ok(instead);
+    }
+    if is_of_others {
+        screen.warn(&[format!("the record of this receipt does not name {} as it is now", path.display())]);
+    }
+    Ok(kept.id())
+}
+
 /// Whether the node says that a record is neither final nor on its way.
 fn is_lost(session: &Session<'_>, id: Digest) -> bool {
     let told = session.remote.ask(async |client| client.submission(id, Duration::ZERO).await);
@@ -79,8 +102,12 @@ fn is_lost(session: &Session<'_>, id: Digest) -> bool {
 }
 
 /// The first record that names the file.
-fn by_content(session: &Session<'_>, screen: &mut Screen<'_>, path: &Path) -> Result<Digest, Problem> {
-    let identity = FileIdentity::of(&read_file(path, document::BYTES_MAX)?);
+fn by_content(
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+    path: &Path,
+    identity: FileIdentity,
+) -> Result<Digest, Problem> {
     screen.say(&format!("hashed     {}: {identity}", path.display()));
     let naming = session.remote.all(async |client, part| client.naming(&identity.digest, part).await)?;
     for line in naming.items {
