@@ -79,11 +79,9 @@ fn a_session_opens_nothing_to_others() {
     assert!(!it.is_registered());
     has_status(&it.act("meeting.register", &REGISTER), 303);
     assert!(it.is_registered());
-    a_script_in_any_field_stays_text(&[
-        it.clone(),
-        stage.guest("secretariat", CHAIR),
-        stage.guest("secretariat", SECRETARIAT),
-    ]);
+    let secretariat = stage.guest("secretariat", SECRETARIAT);
+    alternatives_are_taken_one_at_a_time(&secretariat);
+    a_script_in_any_field_stays_text(&[it.clone(), stage.guest("secretariat", CHAIR), secretariat]);
     a_session_ends_by_signing_out_and_with_its_key(&stage, &it);
 }
 
@@ -157,6 +155,13 @@ fn a_frame_shows_and_signs_nothing(stage: &Stage, it: &Client) {
     browser.open(&format!("file://{}", page.display()));
     browser
         .hear("the refusal of the frame", |message| message["params"]["errorText"] == "net::ERR_BLOCKED_BY_RESPONSE");
+}
+
+fn alternatives_are_taken_one_at_a_time(it: &Client) {
+    let said = it.post("acts/record.correct", &[("new.date", "2017-10-17"), ("new.count", "3")]);
+    assert!(said.contains("New: Date and Count are filled in; keep one of them."), "{said}");
+    let said = it.post("acts/record.correct", &[("new.date", "soon")]);
+    assert!(said.contains("Date: this cannot be read") && !said.contains("New: "), "{said}");
 }
 
 fn a_script_in_any_field_stays_text(clients: &[Client]) {

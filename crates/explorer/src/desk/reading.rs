@@ -29,6 +29,10 @@ pub(super) struct Reading<'a> {
     pub(super) problems: Problems,
 }
 
+fn missing() -> InputError {
+    InputError::new("this is missing", "fill it in")
+}
+
 fn give(what: &str) -> InputError {
     InputError::new("this cannot be read", format!("give {what}"))
 }
@@ -65,7 +69,7 @@ impl Reading<'_> {
             let may_be_empty = matches!(&field.shape, Shape::List(item) if !matches!(**item, Shape::Document));
             let value = match (self.typed.has(&name), field.is_required) {
                 (false, false) => continue,
-                (false, true) if !may_be_empty => Err(InputError::new("this is missing", "fill it in")),
+                (false, true) if !may_be_empty => Err(missing()),
                 _ => self.value(&field.shape, &name, self.typed.one(&name)),
             };
             match value {
@@ -103,10 +107,7 @@ impl Reading<'_> {
             }
             Shape::Document => self.document(name, text)?,
             Shape::Table(fields) => self.table(fields, &format!("{name}.")).into(),
-            Shape::Either(fields) => match self.table(fields, &format!("{name}.")) {
-                mut one if one.len() == 1 => one.remove(WORD).unwrap_or_else(|| one.into()),
-                _ => return Err(give("exactly one of these")),
-            },
+            Shape::Either(fields) => self.either(fields, name)?,
             Shape::Map => {
                 let pairs =
                     text.lines().map(|line| line.split_once('=').map(|(name, value)| (name.trim(), value.trim())));
@@ -114,6 +115,18 @@ impl Reading<'_> {
             }
             Shape::List(item) => self.list(item, name)?,
         })
+    }
+
+    /// The one of the fields that is filled in; what is wrong in it is told there.
+    fn either(&mut self, fields: &[Field], name: &str) -> Result<Value, InputError> {
+        let mut one = self.table(fields, &format!("{name}."));
+        let given = fields.iter().filter(|field| self.typed.has(&format!("{name}.{}", field.name)));
+        let given: Vec<String> = given.map(|field| field::label(&field.name)).collect();
+        match given.len() {
+            0 => Err(missing()),
+            1 => Ok(one.remove(WORD).unwrap_or_else(|| one.into())),
+            _ => Err(InputError::new(format!("{} are filled in", given.join(" and ")), "keep one of them")),
+        }
     }
 
     fn list(&mut self, item: &Shape, name: &str) -> Result<Value, InputError> {
@@ -135,7 +148,8 @@ impl Reading<'_> {
                 (Some(documents.keep_for(member, format!("{text}\n").as_bytes()).map_err(told)?), "text/plain")
             }
             (None, Some((digest, file))) => (Digest::parse(digest), media_type::of(Path::new(file))),
-            _ => return Err(give("either a text or a file")),
+            (Some(_), Some(_)) => return Err(InputError::new("there is a text and a file", "keep one of them")),
+            (None, None) => return Err(give("either a text or a file")),
         };
         let found = digest.and_then(|digest| Some((digest, documents.size_for(member, &digest)?)));
         let (digest, bytes) =
