@@ -207,6 +207,8 @@ fn four_organizations_found_a_ledger_and_a_fifth_joins() {
     assert!(!said.contains("operators: urgent") && said.contains("next-keys: "), "{said}");
     let checks = founders[0].must("plenary status --ready --home node");
     assert!(checks.contains("edition 2 of the rules begins at") && !said.contains("edition: "), "{checks}");
+    let again = founders[0].type_in("plenary network edition --out again.toml").said();
+    assert!(again.contains("already: this form moves its beginning"), "{again}");
 
     for part in ["## Settings", "## When something does not work"] {
         for command in typed(part) {

@@ -5,12 +5,23 @@
 use std::{collections::BTreeSet, path::Path};
 
 use plenary_core::policy::quorum_of;
-use plenary_procedure::{execute::Ledger, validators::activation::earliest, values::Edition};
+use plenary_procedure::{
+    execute::Ledger,
+    record::RecordType,
+    state::rules::Activations,
+    validators::activation::{RulesActivate, earliest},
+    values::Edition,
+};
 use serde_json::json;
 
 use crate::{
-    client::session::Session, commands::nodes::validators::Register, exit::Exit, files::replace, problem::Problem,
-    screen::Screen, text::quoted,
+    client::{lookup, session::Session},
+    commands::nodes::validators::Register,
+    exit::Exit,
+    files::replace,
+    problem::Problem,
+    screen::Screen,
+    text::quoted,
 };
 
 /// A minute, in milliseconds.
@@ -28,6 +39,7 @@ pub(super) fn write(minutes: u32, out: &Path, session: &Session<'_>, screen: &mu
     let edition = Edition::NEWEST.number();
     let digest = Edition::NEWEST.digest().ok_or(Problem::Defect("the newest edition has no digest"))?;
     let operators = operators(&Register::read(session)?);
+    screen.warn(announced(edition, session)?.as_slice());
     replace(out, format!("edition = {edition}\ndigest = \"{digest}\"\nfrom = \"{from}\"\n").as_bytes())?;
     screen.show(&format!("{}\nedition    {edition}\nbegins     {from}\nsend by    {sent_by}", out.display()))?;
     screen.json(&json!({
@@ -40,6 +52,22 @@ pub(super) fn write(minutes: u32, out: &Path, session: &Session<'_>, screen: &mu
     let with: Vec<String> = operators.iter().skip(1).map(|who| format!(" --with operator={who}")).collect();
     let (first, with) = (operators.first().map_or("", String::as_str), with.concat());
     screen.done(&format!("plenary rules activate {} --key KEY --as operator{with}    ({first})", quoted(out)))
+}
+
+/// What the form would come to, if a record has named this edition or a later one already.
+fn announced(edition: u64, session: &Session<'_>) -> Result<Option<String>, Problem> {
+    let Some(subject) = Activations::subject() else { return Ok(None) };
+    let chain = lookup::chain(session, &subject)?;
+    let last = chain.iter().rfind(|line| line.record_type == RecordType::RULES_ACTIVATE.as_str());
+    let Some(last) = last else { return Ok(None) };
+    let RulesActivate { edition: named, from, .. } = lookup::body(&lookup::record(session, last.id.0)?)?;
+    Ok(if named < edition {
+        None
+    } else if named == edition && session.machine.now() < from.0 {
+        Some(format!("edition {edition} is announced for {from} already: this form moves its beginning"))
+    } else {
+        Some(format!("edition {edition} is in force already: the ledger will refuse this form"))
+    })
 }
 
 /// Organisations that run a quorum of the seats.
