@@ -36,45 +36,17 @@ use plenary_rpc::view::{
 use serde_json::{Value, json};
 use tokio::{sync::watch, time::Instant};
 
+pub use self::mood::Mood;
 use crate::{
     keys::{moment, name, secret, subject},
     ledger::{Ledger, Validators, subjects},
     records::record,
 };
 
+mod mood;
+
 /// The most items that a node's store gives at once, however many are asked for.
 const ITEMS_MAX: usize = 1_000;
-
-/// How a node behaves.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub enum Mood {
-    /// As it should.
-    Well,
-    /// Records wait for ever.
-    Slow,
-    /// Records wait for ever, and nothing is cosigned.
-    Stuck,
-    /// Records are final, and a witness is away without whom there is no receipt.
-    Unwitnessed,
-    /// Nobody has cosigned its newest block, or it hides that.
-    Ahead,
-    /// A block comes whenever a slot or a dossier is asked for, and the last two are never cosigned.
-    Busy,
-    /// More records come than it can take.
-    Overloaded,
-    /// Two validators are missing.
-    Short,
-    /// What it gives out as the record at index 2 is another.
-    Lying,
-    /// A rule refuses every record.
-    Strict,
-    /// It can say nothing about a record.
-    Silent(ViewError),
-    /// It never answers what is asked about a record.
-    Hanging,
-    /// Every read fails.
-    Broken(ViewError),
-}
 
 /// What stays as it is on a node.
 #[derive(Clone, Copy, Debug)]
@@ -200,7 +172,8 @@ impl Node {
     }
 
     fn takes_records(&self) -> bool {
-        [Mood::Well, Mood::Unwitnessed, Mood::Ahead, Mood::Busy, Mood::Short, Mood::Lying].contains(&self.mood())
+        [Mood::Well, Mood::Unwitnessed, Mood::Ahead, Mood::Busy, Mood::Short, Mood::Lying, Mood::Confused]
+            .contains(&self.mood())
     }
 
     /// Closes a block with a record.
@@ -548,6 +521,7 @@ impl View for Node {
     }
 
     fn receipt(&self, index: u64) -> Result<Option<ReceiptView>, ViewError> {
+        let index = if self.mood() == Mood::Confused { 2 } else { index };
         let (_, head) = self.signed_head()?;
         let Some(entry) = self.entry(index)? else { return Ok(None) };
         if [Mood::Stuck, Mood::Unwitnessed].contains(&self.mood()) || head.size <= index {
@@ -590,6 +564,8 @@ impl View for Node {
 
     fn dossier(&self, subject: &Subject, asked: Height, since: Option<u64>) -> Result<Option<Vec<u8>>, ViewError> {
         self.check_cosigned(asked)?;
+        let other = self::subject("organization/tsb");
+        let subject = if self.mood() == Mood::Confused { &other } else { subject };
         self.read(|inner| {
             // What no record has made has no dossier, and a text stands in for it.
             let is_known = inner.ledger.memory.slots.contains_key(subject);
@@ -671,7 +647,8 @@ impl View for Node {
                 | Mood::Busy
                 | Mood::Overloaded
                 | Mood::Short
-                | Mood::Lying => Ok(Submission::Unknown),
+                | Mood::Lying
+                | Mood::Confused => Ok(Submission::Unknown),
             }
         })
     }

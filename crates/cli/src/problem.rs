@@ -20,6 +20,7 @@ use plenary_node::{
 use plenary_procedure::meeting::attendee::ListedError;
 use plenary_rpc::{answer::Obstacle, client::ClientError, fault::FaultData};
 use plenary_vault::error::VaultError;
+use plenary_verifier::verdict::{Failure, Verdict};
 use thiserror::Error;
 
 pub use self::{key::KeyProblem, testnet::TestnetProblem};
@@ -127,6 +128,22 @@ pub enum Problem {
         expected: Digest,
         /// That of the file.
         found: Digest,
+    },
+    /// A receipt or a dossier is about something else than was asked for.
+    #[error("the node's answer is about something else")]
+    OtherEvidence {
+        /// What was asked for.
+        asked: String,
+        /// What the answer is about.
+        found: String,
+    },
+    /// A node gave a receipt that does not hold in the node's own ledger.
+    #[error("the node's receipt is NOT VERIFIED")]
+    FalseReceipt {
+        /// The record.
+        id: Digest,
+        /// The check that did not hold.
+        failure: Box<Failure>,
     },
     /// No node takes orders there, or none from this person.
     #[error("no node takes orders there")]
@@ -313,7 +330,10 @@ impl Problem {
             Self::Backup(error) => exits::of_backup(error),
             Self::Vault(error) => exits::of_vault(error),
             Self::InTheWay { .. } => Exit::Refused,
-            Self::OtherContent { .. } | Self::Unlisted(ListedError::Proof(_)) => Exit::ContentDiffers,
+            Self::OtherContent { .. } | Self::OtherEvidence { .. } | Self::Unlisted(ListedError::Proof(_)) => {
+                Exit::ContentDiffers
+            }
+            Self::FalseReceipt { failure, .. } => Exit::of_verdict(&Verdict::NotVerified(Failure::clone(failure))),
             Self::Unlisted(ListedError::Line(_) | ListedError::Form) => Exit::Usage,
             Self::Pending { .. } => Exit::Pending,
             Self::NotCosigned { .. } => Exit::NotReady,
@@ -364,19 +384,7 @@ impl Problem {
             | Self::NotFound { remedy, .. }
             | Self::Taken { remedy, .. }
             | Self::RecordStep { remedy, .. } => Explanation::remedy(remedy),
-            Self::InTheWay { deliverable, obstacles } if obstacles.is_empty() => Explanation::new(
-                "no call on it awaits its outcome",
-                format!("plenary deliverable show {deliverable} tells where it stands"),
-            ),
-            Self::InTheWay { deliverable, obstacles } => {
-                let messages: Vec<&str> = obstacles.iter().map(|obstacle| obstacle.message.as_str()).collect();
-                let clauses: BTreeSet<&str> = obstacles.iter().map(|obstacle| obstacle.clause.as_str()).collect();
-                Explanation {
-                    why: Some(messages.join("\n")),
-                    remedy: Some(format!("plenary deliverable show {deliverable} --objections")),
-                    rule: Some(Vec::from_iter(clauses).join("\n")),
-                }
-            }
+            Self::InTheWay { deliverable, obstacles } => explanation_of_obstacles(deliverable, obstacles),
             Self::Settings { path, why } => Explanation::new(
                 format!("{}: {}", path.display(), why.trim_end()),
                 "correct the file; its settings are node, key, group, as and who",
@@ -411,6 +419,14 @@ impl Problem {
                 format!("{expected} was asked for, and {found} came"),
                 "ask again, or another node; what came was deleted",
             ),
+            Self::OtherEvidence { asked, found } => Explanation::new(
+                format!("{asked} was asked for, and that of {found} came\nit was not written"),
+                "fetch it from another node with --node, and tell who runs this one",
+            ),
+            Self::FalseReceipt { id, failure } => Explanation::new(
+                format!("{failure}\nit was not written"),
+                format!("plenary receipt get {id} --node URL    (of another node; and tell who runs this one)"),
+            ),
             Self::NotCosigned { later } => Explanation::remedy(later),
             Self::Unlisted(_) => {
                 Explanation::remedy("check the list's meeting, or ask the secretariat for the entry again")
@@ -424,6 +440,20 @@ impl Problem {
             Self::Defect(what) => Explanation::new(*what, "tell the makers of this program, with what you typed"),
             Self::Key(problem) => problem.explanation(),
         }
+    }
+}
+
+fn explanation_of_obstacles(deliverable: &str, obstacles: &[Obstacle]) -> Explanation {
+    if obstacles.is_empty() {
+        let remedy = format!("plenary deliverable show {deliverable} tells where it stands");
+        return Explanation::new("no call on it awaits its outcome", remedy);
+    }
+    let messages: Vec<&str> = obstacles.iter().map(|obstacle| obstacle.message.as_str()).collect();
+    let clauses: BTreeSet<&str> = obstacles.iter().map(|obstacle| obstacle.clause.as_str()).collect();
+    Explanation {
+        why: Some(messages.join("\n")),
+        remedy: Some(format!("plenary deliverable show {deliverable} --objections")),
+        rule: Some(Vec::from_iter(clauses).join("\n")),
     }
 }
 

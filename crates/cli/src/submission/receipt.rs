@@ -9,7 +9,7 @@ use crate::{
     client::{anchors, session::Session},
     problem::Problem,
     screen::Screen,
-    submission::receipt_folder::ReceiptFolder,
+    submission::receipt_folder::{ReceiptFiles, ReceiptFolder},
     text::quoted,
 };
 
@@ -25,7 +25,7 @@ pub fn default_folder(session: &Session<'_>, id: Digest) -> Result<ReceiptFolder
     Ok(ReceiptFolder::at(session.machine.data()?.join("receipts").join(name)))
 }
 
-/// Fetches a receipt, writes it, and checks it before anybody relies on it.
+/// Fetches a receipt, checks it, and writes it unless it is false or of another record.
 pub fn save_receipt(
     session: &Session<'_>,
     screen: &mut Screen<'_>,
@@ -48,8 +48,17 @@ pub fn save_receipt(
         }
     };
     let genesis = session.genesis()?;
-    folder.write_receipt(&genesis.line, &receipt)?;
-    let held = folder.receipt()?.ok_or(Problem::Defect("a receipt that was written is not there"))?;
+    let held = ReceiptFiles::of(&genesis.line, receipt);
+    if let Verdict::NotVerified(failure) = held.by_itself() {
+        return Err(Problem::FalseReceipt { id, failure: Box::new(failure) });
+    }
+    if let Some(found) = held.id().filter(|found| *found != id) {
+        return Err(Problem::OtherEvidence { asked: format!("the receipt of {id}"), found: found.to_string() });
+    }
+    if let Some(aside) = folder.keep_earlier(&held)? {
+        screen.say(&format!("kept       the receipt that was there as {}", aside.path().display()));
+    }
+    folder.write_receipt(&held)?;
     let ledger = genesis.ledger.0;
     let trusted = anchors::choose(None, session.machine, ledger)?;
     let verdict = held.check(None, trusted.or(Some(ledger))).verdict;

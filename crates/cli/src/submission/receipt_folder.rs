@@ -11,6 +11,7 @@
 //!   seal.path               where the seal is
 //!   epochs/0001.entry       after the first epoch: a change of validators …
 //!   epochs/0001.proof       … and its proof, by the validators before it; so for every change
+//!   earlier/3f9c…/          a receipt that was here before, of another record
 //! ```
 //!
 //! `record` is there as soon as the record was sent, the rest once it is final.
@@ -20,17 +21,19 @@ use std::{
     path::{Component, Path, PathBuf},
 };
 
-use plenary_core::{Digest, archive};
+use plenary_core::{Digest, Genesis, RecordEntry, RecordFile, archive};
 use plenary_rpc::answer::{Change, Receipt};
 use plenary_verifier::{
     epochs::{EpochFiles, TipFiles},
     receipt::{FileIdentity, ReceiptBundle, check_receipt},
     report::Report,
+    verdict::Verdict,
 };
 
 use crate::{
     files::{make_folder, read_file, replace, write_into},
     problem::Problem,
+    submission::receipt::short,
 };
 
 /// The largest file of a receipt that is read, in bytes.
@@ -86,17 +89,33 @@ impl ReceiptFolder {
     }
 
     /// Writes the receipt of a record that is final.
-    pub fn write_receipt(&self, genesis: &str, receipt: &Receipt) -> Result<(), Problem> {
-        self.write("genesis", genesis.as_bytes())?;
-        self.write("entry", receipt.entry.as_bytes())?;
-        self.write("proof", receipt.proof.as_bytes())?;
-        self.write("seal", receipt.seal.as_bytes())?;
-        self.write("seal.path", receipt.seal_path.as_bytes())?;
+    pub fn write_receipt(&self, receipt: &ReceiptFiles) -> Result<(), Problem> {
+        self.write("genesis", &receipt.genesis)?;
+        self.write("entry", &receipt.entry)?;
+        self.write("proof", &receipt.proof)?;
+        if let Some((seal, path)) = &receipt.tip {
+            self.write("seal", seal)?;
+            self.write("seal.path", path)?;
+        }
         self.write_epochs(&receipt.epochs)
     }
 
+    /// Copies the receipt that is here to a folder of its own, unless it is damaged or `next` shows the same.
+    ///
+    /// It cannot be fetched again from a ledger that is gone or was rewritten, and only then does it matter.
+    pub fn keep_earlier(&self, next: &ReceiptFiles) -> Result<Option<Self>, Problem> {
+        let Some(earlier) = self.receipt()? else { return Ok(None) };
+        let is_renewed = earlier.entry == next.entry && next.by_itself() == Verdict::Verified;
+        if is_renewed || earlier == *next || matches!(earlier.by_itself(), Verdict::NotVerified(_)) {
+            return Ok(None);
+        }
+        let aside = Self(self.0.join("earlier").join(short(Digest::of(&earlier.proof))));
+        aside.write_receipt(&earlier)?;
+        Ok(Some(aside))
+    }
+
     /// Writes the changes of validators in place of those of an earlier receipt.
-    fn write_epochs(&self, changes: &[Change]) -> Result<(), Problem> {
+    fn write_epochs(&self, changes: &[ProvenEntry]) -> Result<(), Problem> {
         let folder = self.0.join(EPOCHS);
         self.halves().try_for_each(|path| fs::remove_file(&path).map_err(|error| Problem::file(&path, error)))?;
         if changes.is_empty() {
@@ -105,9 +124,9 @@ impl ReceiptFolder {
         } else {
             make_folder(&folder)?;
         }
-        for (number, change) in (1_u32..).zip(changes) {
-            self.write(&format!("{EPOCHS}/{number:04}.entry"), change.entry.as_bytes())?;
-            self.write(&format!("{EPOCHS}/{number:04}.proof"), change.proof.as_bytes())?;
+        for (number, (entry, proof)) in (1_u32..).zip(changes) {
+            self.write(&format!("{EPOCHS}/{number:04}.entry"), entry)?;
+            self.write(&format!("{EPOCHS}/{number:04}.proof"), proof)?;
         }
         Ok(())
     }
@@ -186,6 +205,27 @@ impl ReceiptFolder {
 }
 
 impl ReceiptFiles {
+    /// What a node gives, of the ledger with this first line.
+    pub fn of(genesis: &str, receipt: Receipt) -> Self {
+        Self {
+            genesis: genesis.into(),
+            entry: receipt.entry.into_bytes(),
+            proof: receipt.proof.into_bytes(),
+            epochs: proven(receipt.epochs),
+            tip: Some((receipt.seal.into_bytes(), receipt.seal_path.into_bytes())),
+        }
+    }
+
+    /// The id of its record, if that can be read.
+    pub fn id(&self) -> Option<Digest> {
+        RecordFile::parse(RecordEntry::split(&self.entry)?.file).ok().map(|file| file.id())
+    }
+
+    /// Whether it holds in the ledger that it names itself, whoever trusts that.
+    pub fn by_itself(&self) -> Verdict {
+        self.check(None, Some(Genesis::ledger(&self.genesis))).verdict
+    }
+
     /// Checks the receipt, and the document if there is one.
     pub fn check(&self, file: Option<FileIdentity>, anchor: Option<Digest>) -> Report {
         let epochs = files(&self.epochs);
@@ -217,7 +257,7 @@ mod tests {
     fn a_receipt_replaces_the_changes_of_an_earlier_one_and_nothing_else() {
         let folder = tempfile::tempdir().unwrap();
         let receipt = ReceiptFolder::at(folder.path().to_path_buf());
-        let change = || Change { entry: "entry".to_owned(), proof: "proof".to_owned() };
+        let change = || (b"entry".to_vec(), b"proof".to_vec());
         receipt.write_epochs(&[change(), change()]).unwrap();
         let notes = folder.path().join("epochs/notes.txt");
         fs::write(&notes, "an auditor's own").unwrap();
@@ -263,11 +303,11 @@ mod tests {
                 .collect(),
             tip: Some((b"seal".to_vec(), b"path".to_vec())),
         };
-        receipt.write_receipt("genesis", &answer).unwrap();
+        receipt.write_receipt(&ReceiptFiles::of("genesis", answer.clone())).unwrap();
         assert_eq!(receipt.receipt().unwrap(), Some(held(&["first", "second"])));
         // What a receipt under an earlier head does not need is not left over.
         answer.epochs.truncate(1);
-        receipt.write_receipt("genesis", &answer).unwrap();
+        receipt.write_receipt(&ReceiptFiles::of("genesis", answer.clone())).unwrap();
         assert_eq!(receipt.receipt().unwrap(), Some(held(&["first"])));
         // Half of a pair is no receipt: what it was to show would go unnoticed.
         fs::remove_file(receipt.path().join("seal")).unwrap();

@@ -20,6 +20,7 @@ mod mishaps;
 mod nouns;
 mod pasted;
 mod programs;
+mod receipts;
 mod review;
 mod rewriting;
 mod signers;

@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// The command with which the member sends a contribution to the first meeting.
-fn submit(desk: &Desk, title: &str) -> String {
+pub(crate) fn submit(desk: &Desk, title: &str) -> String {
     let (file, key) = (desk.file("paper.txt", "synthetic"), desk.key(MEMBER));
     format!("contribution submit {file} --meeting 1 --title {title} --key {key}")
 }
@@ -162,39 +162,6 @@ fn a_record_whose_end_is_not_known_is_recorded_once() {
     let desk = desk.at(october);
     desk.must(&line);
     assert!(folder.join("proof").exists() && memory.head().unwrap() == head);
-}
-
-#[test]
-fn a_refused_attempt_does_not_hide_a_file_s_receipt() {
-    let desk = Desk::new(&serve(&group()), june);
-    announce(&desk);
-    let line = submit(&desk, "Paper");
-    desk.fails(&line.replace("--meeting 1", "--meeting 9"), Exit::Refused);
-    let file = desk.path("paper.txt").display().to_string();
-    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic")));
-    desk.must(&format!("receipt get {file}"));
-    assert!(desk.must(&format!("receipt show {file}")).data.contains("DLT-I-001"));
-}
-
-#[test]
-fn an_edited_file_gets_the_receipt_of_what_it_is_now() {
-    let desk = Desk::new(&serve(&group()), june);
-    announce(&desk);
-    let line = submit(&desk, "Paper");
-    desk.must(&line);
-    let file = desk.path("paper.txt").display().to_string();
-    let (get, show) = (format!("receipt get {file}"), format!("receipt show {file}"));
-    assert!(!desk.must(&get).talk.contains("does not name"));
-    desk.file("paper.txt", "synthetic, and edited");
-    let said = desk.must(&get).talk;
-    assert!(said.contains(&format!("does not name {file} as it is now")), "{said}");
-    assert!(desk.must(&show).data.contains("DLT-I-001"));
-    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic, and edited")).replace("Paper", "Edited"));
-    assert!(!desk.must(&get).talk.contains("does not name"));
-    assert!(desk.must(&show).data.contains("DLT-I-002"));
-    let form = desk.file("paper.toml", "title = \"Edited\"");
-    fs::rename(format!("{file}.receipt"), format!("{form}.receipt")).unwrap();
-    assert!(!desk.must(&format!("receipt get {form}")).talk.contains("does not name"), "a form is no document");
 }
 
 #[test]

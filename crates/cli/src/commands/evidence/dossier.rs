@@ -89,6 +89,10 @@ pub fn get(
         )
     };
     let mut dossier = Dossier::read(&answer.file.0).map_err(unreadable)?;
+    if dossier.about.subject != *subject {
+        let (asked, found) = (format!("the dossier of {subject}"), dossier.about.subject.to_string());
+        return Err(Problem::OtherEvidence { asked, found });
+    }
     for path in &args.documents {
         let content = read_file(path, document::BYTES_MAX)?;
         dossier.documents.insert(Digest::of(&content), content.into());

@@ -1,0 +1,120 @@
+//! Which receipt lies beside a file, and what becomes of the one that was there.
+
+use std::fs;
+
+use plenary_cli::exit::Exit;
+use plenary_tests::node::Mood;
+
+use crate::{
+    announce,
+    desk::{Desk, Done, june, serve},
+    group,
+    review::submit,
+    rewriting::{enrol, rewritten},
+};
+
+/// Where a command says that it has kept an earlier receipt.
+fn kept(done: &Done) -> Option<&str> {
+    done.talk.lines().find_map(|line| line.strip_prefix("kept       the receipt that was there as "))
+}
+
+#[test]
+fn a_refused_attempt_does_not_hide_a_file_s_receipt() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let line = submit(&desk, "Paper");
+    desk.fails(&line.replace("--meeting 1", "--meeting 9"), Exit::Refused);
+    let file = desk.path("paper.txt").display().to_string();
+    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic")));
+    desk.must(&format!("receipt get {file}"));
+    assert!(desk.must(&format!("receipt show {file}")).data.contains("DLT-I-001"));
+}
+
+#[test]
+fn an_edited_file_gets_the_receipt_of_what_it_is_now() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let line = submit(&desk, "Paper");
+    desk.must(&line);
+    let file = desk.path("paper.txt").display().to_string();
+    let (get, show) = (format!("receipt get {file}"), format!("receipt show {file}"));
+    assert!(!desk.must(&get).talk.contains("does not name"));
+    desk.file("paper.txt", "synthetic, and edited");
+    let said = desk.must(&get).talk;
+    assert!(said.contains(&format!("does not name {file} as it is now")), "{said}");
+    assert!(desk.must(&show).data.contains("DLT-I-001"));
+    desk.must(&line.replace(&file, &desk.file("copy.txt", "synthetic, and edited")).replace("Paper", "Edited"));
+    assert!(!desk.must(&get).talk.contains("does not name"));
+    assert!(desk.must(&show).data.contains("DLT-I-002"));
+    let form = desk.file("paper.toml", "title = \"Edited\"");
+    fs::rename(format!("{file}.receipt"), format!("{form}.receipt")).unwrap();
+    assert!(!desk.must(&format!("receipt get {form}")).talk.contains("does not name"), "a form is no document");
+}
+
+#[test]
+fn the_receipt_of_a_file_s_earlier_version_is_kept() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    announce(&desk);
+    let line = submit(&desk, "Paper");
+    assert_eq!(kept(&desk.must(&line)), None);
+    let (first, file) = (desk.file("first.txt", "synthetic"), desk.file("paper.txt", "synthetic, and edited"));
+    let second = desk.must(&line.replace("Paper", "Edited"));
+    desk.must(&format!("verify {first} --receipt {} --anchor {}", kept(&second).unwrap(), memory.id()));
+    desk.must(&format!("verify {file} --anchor {}", memory.id()));
+}
+
+#[test]
+fn a_receipt_outlives_the_rewriting_of_its_ledger() {
+    let (memory, other) = (group(), Desk::new(&serve(&rewritten()), june));
+    let desk = Desk::new(&serve(&memory), june);
+    for (desk, title) in [(&desk, "Paper"), (&other, "Rewritten")] {
+        announce(desk);
+        desk.must(&submit(desk, title));
+    }
+    let file = desk.path("paper.txt").display().to_string();
+    let got = other.must(&format!("receipt get {file}"));
+    let earlier = kept(&got).unwrap();
+    assert!(desk.must(&format!("receipt show {earlier}")).data.contains("Paper"));
+    desk.must(&format!("verify {file} --receipt {earlier} --anchor {}", memory.id()));
+}
+
+#[test]
+fn a_receipt_that_is_renewed_or_repaired_leaves_no_copy() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    announce(&desk);
+    desk.must(&submit(&desk, "Paper"));
+    enrol(&memory, "0000000000000000000000000000000d");
+    let file = desk.path("paper.txt").display().to_string();
+    assert_eq!(kept(&desk.must(&format!("receipt get {file}"))), None);
+    let entry = fs::read_to_string(desk.path("paper.txt.receipt/entry")).unwrap();
+    desk.file("paper.txt.receipt/entry", &entry.replace("DLT-I-001", "DLT-I-007"));
+    assert_eq!(kept(&desk.must(&format!("receipt get {file}"))), None);
+    desk.must(&format!("verify {file} --anchor {}", memory.id()));
+}
+
+#[test]
+fn a_false_receipt_is_not_written() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    let folder = desk.path("second").display().to_string();
+    desk.must(&format!("receipt get 2 --out {folder}"));
+    memory.feel(Mood::Lying);
+    let said = desk.fails(&format!("receipt get {folder}"), Exit::NotInLedger);
+    assert!(said.contains("the node's receipt is NOT VERIFIED"), "{said}");
+    desk.must(&format!("verify receipt {folder} --anchor {}", memory.id()));
+}
+
+#[test]
+fn true_evidence_of_something_else_is_not_taken() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    announce(&desk);
+    memory.feel(Mood::Confused);
+    let said = desk.fails(&submit(&desk, "Paper"), Exit::ContentDiffers);
+    assert!(said.contains("the receipt of sha256:") && !desk.path("paper.txt.receipt/entry").exists(), "{said}");
+    let out = desk.path("meeting.tar");
+    let said = desk.fails(&format!("meeting dossier 1 --out {}", out.display()), Exit::ContentDiffers);
+    assert!(said.contains("that of organization/tsb came") && !out.exists(), "{said}");
+}
