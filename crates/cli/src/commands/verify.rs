@@ -111,6 +111,11 @@ fn check(
     screen.show(&report.to_string())?;
     if exit == Exit::Done && folder.path().is_dir() {
         screen.next(&format!("plenary receipt show {}", quoted(folder.path())));
+    } else if let Some((file, identity)) = document
+        && let Some(earlier) = folder.earlier_of(identity, anchor)
+    {
+        screen.say("a receipt that was in this folder before names the file");
+        screen.next(&format!("plenary verify {} --receipt {}", quoted(file), quoted(earlier.path())));
     }
     Ok(exit)
 }

@@ -42,6 +42,9 @@ const BYTES_MAX: usize = 8 << 20;
 /// The folder of the changes of validators.
 const EPOCHS: &str = "epochs";
 
+/// The folder of the receipts that have given way to another.
+const EARLIER: &str = "earlier";
+
 /// An entry, and what shows where it stands.
 pub type ProvenEntry = (Vec<u8>, Vec<u8>);
 
@@ -104,14 +107,27 @@ impl ReceiptFolder {
     ///
     /// It cannot be fetched again from a ledger that is gone or was rewritten, and only then does it matter.
     pub fn keep_earlier(&self, next: &ReceiptFiles) -> Result<Option<Self>, Problem> {
+        make_folder(&self.0)?;
         let Some(earlier) = self.receipt()? else { return Ok(None) };
         let is_renewed = earlier.entry == next.entry && next.by_itself() == Verdict::Verified;
         if is_renewed || earlier == *next || matches!(earlier.by_itself(), Verdict::NotVerified(_)) {
             return Ok(None);
         }
-        let aside = Self(self.0.join("earlier").join(short(Digest::of(&earlier.proof))));
+        let aside = Self(self.0.join(EARLIER).join(short(Digest::of(&earlier.proof))));
         aside.write_receipt(&earlier)?;
+        // Left here, its record would bring it back when the folder is fetched anew.
+        if self.record()?.is_some_and(|it| earlier.entry.starts_with(&it) && !next.entry.starts_with(&it)) {
+            let record = self.0.join("record");
+            fs::rename(&record, aside.0.join("record")).map_err(|error| Problem::file(record, error))?;
+        }
         Ok(Some(aside))
+    }
+
+    /// One of the receipts that were here before, by which this file is verified.
+    pub fn earlier_of(&self, file: FileIdentity, anchor: Option<Digest>) -> Option<Self> {
+        let folders = fs::read_dir(self.0.join(EARLIER)).ok()?.flatten().map(|folder| Self(folder.path()));
+        let holds = |held: ReceiptFiles| held.check(Some(file), anchor).verdict == Verdict::Verified;
+        folders.filter(|folder| folder.whole().is_ok_and(holds)).min_by(|one, other| one.0.cmp(&other.0))
     }
 
     /// Writes the changes of validators in place of those of an earlier receipt.

@@ -60,8 +60,21 @@ fn the_receipt_of_a_file_s_earlier_version_is_kept() {
     assert_eq!(kept(&desk.must(&line)), None);
     let (first, file) = (desk.file("first.txt", "synthetic"), desk.file("paper.txt", "synthetic, and edited"));
     let second = desk.must(&line.replace("Paper", "Edited"));
-    desk.must(&format!("verify {first} --receipt {} --anchor {}", kept(&second).unwrap(), memory.id()));
-    desk.must(&format!("verify {file} --anchor {}", memory.id()));
+    desk.must(&format!("anchor add fg-dlt {}", memory.id()));
+    desk.must(&format!("verify {file}"));
+    let earlier = format!("verify {first} --receipt {}", kept(&second).unwrap());
+    desk.must(&earlier);
+    let said = desk.fails(&format!("verify {first} --receipt {file}.receipt"), Exit::ContentDiffers);
+    assert!(said.contains(&earlier), "{said}");
+    let never = desk.file("never.txt", "never submitted");
+    let said = desk.fails(&format!("verify {never} --receipt {file}.receipt"), Exit::ContentDiffers);
+    assert!(!said.contains("/earlier/"), "{said}");
+    // Back at the first version, the folder stays with that one.
+    desk.file("paper.txt", "synthetic");
+    desk.must(&format!("receipt get {file}"));
+    desk.must(&format!("receipt get {file}.receipt"));
+    desk.must(&format!("verify {file}"));
+    desk.fails(&format!("receipt get {file} --out {first}"), Exit::Conflict);
 }
 
 #[test]
