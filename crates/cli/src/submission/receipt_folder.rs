@@ -33,7 +33,6 @@ use plenary_verifier::{
 use crate::{
     files::{make_folder, read_file, replace, write_into},
     problem::Problem,
-    submission::receipt::short,
 };
 
 /// The largest file of a receipt that is read, in bytes.
@@ -113,7 +112,7 @@ impl ReceiptFolder {
         if is_renewed || earlier == *next || matches!(earlier.by_itself(), Verdict::NotVerified(_)) {
             return Ok(None);
         }
-        let aside = Self(self.0.join(EARLIER).join(short(Digest::of(&earlier.proof))));
+        let aside = Self(self.0.join(EARLIER).join(format!("{:.12}", Digest::of(&earlier.proof).to_hex())));
         aside.write_receipt(&earlier)?;
         // Left here, its record would bring it back when the folder is fetched anew.
         if self.record()?.is_some_and(|it| earlier.entry.starts_with(&it) && !next.entry.starts_with(&it)) {
