@@ -402,6 +402,9 @@ fn gossip(keypair: &Keypair, ledger: Digest, topic: &str) -> gossipsub::Behaviou
         // It announces nothing: what it has it sends, and a list of so many ids would be over the limit.
         .gossip_lazy(0)
         .gossip_factor(0.0)
+        // The library reports each frame that has waited too long before it serves the socket again. Behind a slow node
+        // a flood would never get past these reports, and the peer be taken for dead.
+        .publish_queue_duration(PATIENCE)
         .build()
         .unwrap();
     let mut behaviour = gossipsub::Behaviour::new(MessageAuthenticity::Signed(keypair.clone()), config).unwrap();
