@@ -81,6 +81,7 @@ fn a_session_opens_nothing_to_others() {
     assert!(it.is_registered());
     let secretariat = stage.guest("secretariat", SECRETARIAT);
     alternatives_are_taken_one_at_a_time(&secretariat);
+    a_text_and_a_file_are_not_taken_together(&it);
     a_script_in_any_field_stays_text(&[it.clone(), stage.guest("secretariat", CHAIR), secretariat]);
     a_session_ends_by_signing_out_and_with_its_key(&stage, &it);
 }
@@ -162,6 +163,12 @@ fn alternatives_are_taken_one_at_a_time(it: &Client) {
     assert!(said.contains("New: Date and Count are filled in; keep one of them."), "{said}");
     let said = it.post("acts/record.correct", &[("new.date", "soon")]);
     assert!(said.contains("Date: this cannot be read") && !said.contains("New: "), "{said}");
+}
+
+fn a_text_and_a_file_are_not_taken_together(it: &Client) {
+    let file = format!("{} reasons.pdf", plenary_core::Digest::of(b"synthetic"));
+    let said = it.post("acts/objection.raise", &[("reasons.text", "synthetic"), ("reasons", &file)]);
+    assert!(said.contains("Reasons: there is a text and a file; keep one of them."), "{said}");
 }
 
 fn a_script_in_any_field_stays_text(clients: &[Client]) {

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeSet, path::Path};
 
-use plenary_core::policy::quorum_of;
+use plenary_core::{Moment, policy::quorum_of};
 use plenary_procedure::{
     execute::Ledger,
     record::RecordType,
@@ -61,13 +61,18 @@ fn announced(edition: u64, session: &Session<'_>) -> Result<Option<String>, Prob
     let last = chain.iter().rfind(|line| line.record_type == RecordType::RULES_ACTIVATE.as_str());
     let Some(last) = last else { return Ok(None) };
     let RulesActivate { edition: named, from, .. } = lookup::body(&lookup::record(session, last.id.0)?)?;
-    Ok(if named < edition {
+    Ok(warning(edition, (named, from.0), session.machine.now()))
+}
+
+/// The same, where the last such record has `named` an edition that begins at `from`.
+fn warning(edition: u64, (named, from): (u64, Moment), now: Moment) -> Option<String> {
+    if named < edition {
         None
-    } else if named == edition && session.machine.now() < from.0 {
+    } else if named == edition && now < from {
         Some(format!("edition {edition} is announced for {from} already: this form moves its beginning"))
     } else {
         Some(format!("edition {edition} is in force already: the ledger will refuse this form"))
-    })
+    }
 }
 
 /// Organisations that run a quorum of the seats.
@@ -75,4 +80,23 @@ fn operators(register: &Register) -> Vec<String> {
     let seats = register.operators();
     let quorum = quorum_of(seats.len());
     seats.take(quorum).map(ToString::to_string).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_edition_that_is_named_already_is_warned_of() {
+        //    named, begins, what is said of edition 2 at 1,000
+        check(1, 500, None);
+        check(2, 1_001, Some("is announced"));
+        check(2, 1_000, Some("is in force"));
+        check(3, 1_001, Some("is in force"));
+        fn check(named: u64, begins: u64, words: Option<&str>) {
+            let said = warning(2, (named, Moment::from_ms(begins).unwrap()), Moment::from_ms(1_000).unwrap());
+            assert_eq!(said.is_some(), words.is_some(), "{said:?}");
+            assert!(said.iter().zip(words).all(|(said, words)| said.contains(words)), "{said:?}");
+        }
+    }
 }
