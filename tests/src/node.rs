@@ -37,6 +37,7 @@ use serde_json::{Value, json};
 use tokio::{sync::watch, time::Instant};
 
 pub use self::mood::Mood;
+use self::mood::misquoted;
 use crate::{
     keys::{moment, name, secret, subject},
     ledger::{Ledger, Validators, subjects},
@@ -171,9 +172,13 @@ impl Node {
         self.inner.lock().unwrap().mood.clone()
     }
 
-    fn takes_records(&self) -> bool {
-        [Mood::Well, Mood::Unwitnessed, Mood::Ahead, Mood::Busy, Mood::Short, Mood::Lying, Mood::Confused]
-            .contains(&self.mood())
+    /// The entry at `index`, as a receipt holds it.
+    fn stored(&self, index: u64) -> Result<Option<Vec<u8>>, ViewError> {
+        self.read(|inner| {
+            let entry = inner.ledger.memory.entries.get(usize::try_from(index).unwrap())?.clone();
+            let is_false = inner.mood == Mood::Lying && index == 2;
+            Some(if is_false { misquoted(entry, "\"result\":\"noted\"", "\"result\":\"met\"") } else { entry })
+        })
     }
 
     /// Closes a block with a record.
@@ -464,14 +469,9 @@ impl View for Node {
     }
 
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, ViewError> {
-        self.read(|inner| {
-            let entry = inner.ledger.memory.entries.get(usize::try_from(index).unwrap())?.clone();
-            if inner.mood != Mood::Lying || index != 2 {
-                return Some(entry);
-            }
-            let text = String::from_utf8(entry).unwrap();
-            Some(text.replace("\"result\":\"noted\"", "\"result\":\"met\"").into_bytes())
-        })
+        let entry = self.stored(if self.mood() == Mood::Mistaken && index == 3 { 2 } else { index })?;
+        let Mood::Misquoting(what, with) = self.mood() else { return Ok(entry) };
+        Ok(entry.map(|entry| misquoted(entry, what, with)))
     }
 
     fn records(&self, from: u64, limit: usize) -> Result<Vec<u64>, ViewError> {
@@ -493,6 +493,9 @@ impl View for Node {
     }
 
     fn chain(&self, subject: &Subject, from: u64, limit: usize) -> Result<Vec<u64>, ViewError> {
+        if self.mood() == Mood::Mistaken {
+            return Ok(vec![2]);
+        }
         let (from, limit) = (usize::try_from(from).unwrap(), limit.min(ITEMS_MAX));
         self.read(|inner| inner.chains.get(subject).into_iter().flatten().skip(from).take(limit).copied().collect())
     }
@@ -523,7 +526,7 @@ impl View for Node {
     fn receipt(&self, index: u64) -> Result<Option<ReceiptView>, ViewError> {
         let index = if self.mood() == Mood::Confused { 2 } else { index };
         let (_, head) = self.signed_head()?;
-        let Some(entry) = self.entry(index)? else { return Ok(None) };
+        let Some(entry) = self.stored(index)? else { return Ok(None) };
         if [Mood::Stuck, Mood::Unwitnessed].contains(&self.mood()) || head.size <= index {
             return Err(ViewError::NotCosigned);
         }
@@ -624,7 +627,7 @@ impl View for Node {
             let mut answers = Vec::new();
             for record in records {
                 let id = record.file().id();
-                answers.push(match self.takes_records().then(|| self.append(&record)) {
+                answers.push(match self.mood().takes_records().then(|| self.append(&record)) {
                     Some(Ok(())) => self.record_index(&id).map(|index| Submission::Final { index: index.unwrap() }),
                     Some(Err(refusal)) => Ok(Submission::Refused(refusal)),
                     None => self.submission(id).await,
@@ -648,6 +651,8 @@ impl View for Node {
                 | Mood::Overloaded
                 | Mood::Short
                 | Mood::Lying
+                | Mood::Mistaken
+                | Mood::Misquoting(..)
                 | Mood::Confused => Ok(Submission::Unknown),
             }
         })

@@ -20,12 +20,12 @@ use plenary_node::{
 use plenary_procedure::meeting::attendee::ListedError;
 use plenary_rpc::{answer::Obstacle, client::ClientError, fault::FaultData};
 use plenary_vault::error::VaultError;
-use plenary_verifier::verdict::{Failure, Verdict};
 use thiserror::Error;
 
-pub use self::{key::KeyProblem, testnet::TestnetProblem};
+pub use self::{evidence::EvidenceProblem, key::KeyProblem, testnet::TestnetProblem};
 use crate::{exit::Exit, text};
 
+mod evidence;
 mod exits;
 mod key;
 mod testnet;
@@ -129,22 +129,9 @@ pub enum Problem {
         /// That of the file.
         found: Digest,
     },
-    /// A receipt or a dossier is about something else than was asked for.
-    #[error("the node's answer is about something else")]
-    OtherEvidence {
-        /// What was asked for.
-        asked: String,
-        /// What the answer is about.
-        found: String,
-    },
-    /// A node gave a receipt that does not hold in the node's own ledger.
-    #[error("the node's receipt is NOT VERIFIED")]
-    FalseReceipt {
-        /// The record.
-        id: Digest,
-        /// The check that did not hold.
-        failure: Box<Failure>,
-    },
+    /// A node's receipt or dossier is not what it should be.
+    #[error(transparent)]
+    Evidence(#[from] EvidenceProblem),
     /// No node takes orders there, or none from this person.
     #[error("no node takes orders there")]
     Orders {
@@ -330,10 +317,8 @@ impl Problem {
             Self::Backup(error) => exits::of_backup(error),
             Self::Vault(error) => exits::of_vault(error),
             Self::InTheWay { .. } => Exit::Refused,
-            Self::OtherContent { .. } | Self::OtherEvidence { .. } | Self::Unlisted(ListedError::Proof(_)) => {
-                Exit::ContentDiffers
-            }
-            Self::FalseReceipt { failure, .. } => Exit::of_verdict(&Verdict::NotVerified(Failure::clone(failure))),
+            Self::OtherContent { .. } | Self::Unlisted(ListedError::Proof(_)) => Exit::ContentDiffers,
+            Self::Evidence(problem) => problem.exit(),
             Self::Unlisted(ListedError::Line(_) | ListedError::Form) => Exit::Usage,
             Self::Pending { .. } => Exit::Pending,
             Self::NotCosigned { .. } => Exit::NotReady,
@@ -419,14 +404,7 @@ impl Problem {
                 format!("{expected} was asked for, and {found} came"),
                 "ask again, or another node; what came was deleted",
             ),
-            Self::OtherEvidence { asked, found } => Explanation::new(
-                format!("{asked} was asked for, and that of {found} came\nit was not written"),
-                "fetch it from another node with --node, and tell who runs this one",
-            ),
-            Self::FalseReceipt { id, failure } => Explanation::new(
-                format!("{failure}\nit was not written"),
-                format!("plenary receipt get {id} --node URL    (of another node; and tell who runs this one)"),
-            ),
+            Self::Evidence(problem) => problem.explanation(),
             Self::NotCosigned { later } => Explanation::remedy(later),
             Self::Unlisted(_) => {
                 Explanation::remedy("check the list's meeting, or ask the secretariat for the entry again")

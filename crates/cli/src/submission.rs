@@ -22,7 +22,7 @@ use crate::{
     screen::{Screen, record::recorded},
     submission::{
         draft::Draft,
-        receipt::{RECEIPT_PAUSE, default_folder, save_receipt, short},
+        receipt::{Claim, RECEIPT_PAUSE, default_folder, save_receipt, short},
         receipt_folder::ReceiptFolder,
         review::Review,
     },
@@ -246,12 +246,12 @@ pub fn submit(
     screen.show(&recorded(&line))?;
     // The receipt may not be there yet, and the files need not wait for it.
     let sent = transfer::put_named(file.record(), session, screen);
-    let saved = save_receipt(session, screen, file.id(), &folder);
+    let number = line.number.as_deref().map(plain).unwrap_or_default();
+    let saved = save_receipt(session, screen, (file.id(), Some(&Claim::Recorded(Box::new(line)))), &folder);
     if let (Err(_), Err(problem)) = (&sent, &saved) {
         screen.say(&problem.message());
     }
     sent.and(saved)?;
-    let number = line.number.as_deref().map(plain).unwrap_or_default();
     screen.done(&follow_up.next.replace("{number}", &number))
 }
 

@@ -25,6 +25,10 @@ pub enum Mood {
     Lying,
     /// It gives the receipt of the entry at index 2 and the dossier of `tsb`, whichever are asked for.
     Confused,
+    /// It tells the record at index 2 as that at the next, and as all that any subject has; its receipts are true.
+    Mistaken,
+    /// It tells entries with the second text in place of the first; its receipts are true.
+    Misquoting(&'static str, &'static str),
     /// A rule refuses every record.
     Strict,
     /// It can say nothing about a record.
@@ -33,4 +37,17 @@ pub enum Mood {
     Hanging,
     /// Every read fails.
     Broken(ViewError),
+}
+
+impl Mood {
+    /// Whether a record that is sent becomes final.
+    pub(super) fn takes_records(&self) -> bool {
+        let is_sound = matches!(self, Self::Well | Self::Unwitnessed | Self::Ahead | Self::Busy | Self::Short);
+        is_sound || matches!(self, Self::Lying | Self::Confused | Self::Mistaken | Self::Misquoting(..))
+    }
+}
+
+/// An entry with one text in place of another.
+pub(super) fn misquoted(entry: Vec<u8>, what: &str, with: &str) -> Vec<u8> {
+    String::from_utf8(entry).unwrap().replace(what, with).into_bytes()
 }

@@ -31,7 +31,7 @@ pub struct DossierArgs {
     /// The file to write [default: the subject with full stops, and .tar]
     #[arg(long, value_name = "FILE")]
     pub out: Option<PathBuf>,
-    /// Prove that the log has only grown since this checkpoint, or the proof of a receipt
+    /// Prove that the log has only grown since this checkpoint, proof of a receipt, or dossier
     #[arg(long, value_name = "CHECKPOINT", conflicts_with = "approval")]
     pub since: Option<PathBuf>,
     /// Put in a document that the records name; may be given several times
@@ -53,7 +53,7 @@ pub struct VerifyDossier {
     /// A document that its records should name; may be given several times
     #[arg(long = "file", value_name = "FILE")]
     pub files: Vec<PathBuf>,
-    /// A checkpoint, or the proof of a receipt, that this log must have begun with
+    /// A checkpoint, the proof of a receipt, or a dossier, that this log must have begun with
     #[arg(long, value_name = "CHECKPOINT")]
     pub since: Option<PathBuf>,
 }

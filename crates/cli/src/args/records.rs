@@ -68,7 +68,7 @@ pub enum VerifyWhat {
         /// The node to read from [default: the node of all commands]
         #[arg(long, value_name = "URL")]
         from: Option<String>,
-        /// A checkpoint, or the proof of a receipt, that this log must have begun with
+        /// A checkpoint, the proof of a receipt, or a dossier, that this log must have begun with
         #[arg(long, value_name = "CHECKPOINT")]
         since: Option<PathBuf>,
     },
@@ -82,7 +82,7 @@ pub enum VerifyWhat {
         /// The nodes
         #[arg(required = true, value_name = "URL")]
         urls: Vec<String>,
-        /// A checkpoint, or the proof of a receipt, that their logs must have begun with
+        /// A checkpoint, the proof of a receipt, or a dossier, that their logs must have begun with
         #[arg(long, value_name = "CHECKPOINT")]
         since: Option<PathBuf>,
     },

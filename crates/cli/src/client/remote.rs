@@ -6,6 +6,7 @@ use std::{
     time::Duration,
 };
 
+use plenary_core::{Digest, TreeHead, merkle};
 use plenary_rpc::{
     answer::Page,
     client::{Client, ClientError, Part},
@@ -119,6 +120,24 @@ impl Remote {
             }
             whole = Some(sum);
         }
+    }
+
+    /// The node's proof that its log began with `small` when it was `large`; empty if it needs or has none.
+    pub fn path_between(&self, small: TreeHead, large: TreeHead) -> Result<Vec<Digest>, Problem> {
+        if small.size == large.size {
+            return Ok(Vec::new());
+        }
+        match self.ask(async |client| client.consistency(small.size, large.size).await) {
+            Ok(answer) => Ok(answer.path.into_iter().map(|hash| hash.0).collect()),
+            Err(Problem::Node(ClientError::Refused { .. })) => Ok(Vec::new()),
+            Err(problem) => Err(problem),
+        }
+    }
+
+    /// Whether the node proves that the larger of two heads began with the other.
+    pub fn shows_one_log(&self, one: TreeHead, other: TreeHead) -> bool {
+        let (small, large) = if one.size <= other.size { (one, other) } else { (other, one) };
+        self.path_between(small, large).is_ok_and(|path| merkle::verify_consistency(&small, &large, &path).is_ok())
     }
 
     /// Waits before something is asked again.

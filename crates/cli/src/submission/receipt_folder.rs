@@ -11,7 +11,7 @@
 //!   seal.path               where the seal is
 //!   epochs/0001.entry       after the first epoch: a change of validators …
 //!   epochs/0001.proof       … and its proof, by the validators before it; so for every change
-//!   earlier/3f9c…/          a receipt that was here before, of another record
+//!   earlier/3f9c…/          a receipt that was here before, of another record or another log
 //! ```
 //!
 //! `record` is there as soon as the record was sent, the rest once it is final.
@@ -21,7 +21,7 @@ use std::{
     path::{Component, Path, PathBuf},
 };
 
-use plenary_core::{Digest, Genesis, RecordEntry, RecordFile, archive};
+use plenary_core::{Digest, Genesis, Outcome, RecordEntry, RecordFile, TreeHead, archive};
 use plenary_rpc::answer::{Change, Receipt};
 use plenary_verifier::{
     epochs::{EpochFiles, TipFiles},
@@ -104,11 +104,12 @@ impl ReceiptFolder {
 
     /// Copies the receipt that is here to a folder of its own, unless it is damaged or `next` shows the same.
     ///
-    /// It cannot be fetched again from a ledger that is gone or was rewritten, and only then does it matter.
-    pub fn keep_earlier(&self, next: &ReceiptFiles) -> Result<Option<Self>, Problem> {
+    /// It cannot be fetched again from a ledger that is gone or was rewritten, and only then does it matter. That may
+    /// have happened after its entry, so it is also kept if its checkpoint `is_in_doubt` beside the next.
+    pub fn keep_earlier(&self, next: &ReceiptFiles, is_in_doubt: bool) -> Result<Option<Self>, Problem> {
         make_folder(&self.0)?;
         let Some(earlier) = self.receipt()? else { return Ok(None) };
-        let is_renewed = earlier.entry == next.entry && next.by_itself() == Verdict::Verified;
+        let is_renewed = !is_in_doubt && earlier.entry == next.entry && next.by_itself() == Verdict::Verified;
         if is_renewed || earlier == *next || matches!(earlier.by_itself(), Verdict::NotVerified(_)) {
             return Ok(None);
         }
@@ -234,6 +235,20 @@ impl ReceiptFiles {
     /// The id of its record, if that can be read.
     pub fn id(&self) -> Option<Digest> {
         RecordFile::parse(RecordEntry::split(&self.entry)?.file).ok().map(|file| file.id())
+    }
+
+    /// Its entry's place in the log, and what the ledger found, if these can be read.
+    pub fn recorded(&self) -> Option<(u64, Outcome)> {
+        Some((self.read_proof()?.index, Outcome::from_line(RecordEntry::split(&self.entry)?.outcome).ok()?))
+    }
+
+    /// The head of the log that its checkpoint names, if that can be read.
+    pub fn head(&self) -> Option<TreeHead> {
+        Some(self.read_proof()?.checkpoint.head)
+    }
+
+    fn read_proof(&self) -> Option<plenary_core::Receipt> {
+        plenary_core::Receipt::parse(str::from_utf8(&self.proof).ok()?).ok()
     }
 
     /// Whether it holds in the ledger that it names itself, whoever trusts that.

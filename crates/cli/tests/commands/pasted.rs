@@ -121,3 +121,13 @@ fn a_missing_home_is_made_as_the_remedy_says() {
     let (code, said) = paste(&desk, &format!("{} --name operator-d --org operator-d", after("do: ", &told)));
     assert!(code == Some(0) && home.join("node.toml").exists(), "{told}\n{said}");
 }
+
+#[test]
+fn an_older_checkpoint_may_come_through_a_pipe() {
+    let (desk, _, anchor) = contributed();
+    let lines = format!(
+        "plenary receipt get 2 --out second\nplenary verify ledger --anchor {anchor} --since <(cat second/proof)"
+    );
+    let (code, said) = paste(&desk, &lines);
+    assert_eq!(code, Some(0), "{said}");
+}

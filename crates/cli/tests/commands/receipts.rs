@@ -131,3 +131,72 @@ fn true_evidence_of_something_else_is_not_taken() {
     let said = desk.fails(&format!("meeting dossier 1 --out {}", out.display()), Exit::ContentDiffers);
     assert!(said.contains("that of organization/tsb came") && !out.exists(), "{said}");
 }
+
+#[test]
+fn a_number_or_a_place_gets_no_other_record_s_receipt() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    announce(&desk);
+    desk.must(&submit(&desk, "Paper"));
+    let out = desk.path("wanted");
+    for (what, claim) in [("DLT-I-001", "is about fg-dlt/contribution/DLT-I-001\n"), ("3", "is entry 3\n")] {
+        memory.feel(Mood::Mistaken);
+        let said = desk.fails(&format!("receipt get {what} --out {}", out.display()), Exit::ContentDiffers);
+        assert!(said.contains(claim) && !out.exists(), "{said}");
+    }
+    memory.feel(Mood::Well);
+    desk.must(&format!("receipt get DLT-I-001 --out {}", out.display()));
+}
+
+#[test]
+fn what_a_node_says_of_a_submission_is_held_against_its_receipt() {
+    //    the ledger has, the node tells, what the person reads
+    check("DLT-I-001", "DLT-I-007", "by its receipt, it has the number DLT-I-001");
+    check("\"height\":", "\"height\":9", "is in block 9");
+    check("\"time\":\"20", "\"time\":\"21", "is of 21");
+    check("\"result\":\"met\"", "\"result\":\"noted\"", "has the findings above");
+    fn check(what: &'static str, with: &'static str, read: &str) {
+        let memory = group();
+        let desk = Desk::new(&serve(&memory), june);
+        announce(&desk);
+        memory.feel(Mood::Misquoting(what, with));
+        let said = desk.fails(&submit(&desk, "Paper"), Exit::ContentDiffers);
+        assert!(said.contains(read) && said.contains("the record is final"), "{said}");
+        desk.must(&format!("verify {} --anchor {}", desk.path("paper.txt").display(), memory.id()));
+    }
+}
+
+/// Two ledgers that agree on their first entries, among them those about the secretariat.
+fn forked() -> (Desk, String) {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    announce(&desk);
+    desk.must(&format!("anchor add fg-dlt {}", memory.id()));
+    let longer = rewritten();
+    enrol(&longer, "0000000000000000000000000000000e");
+    (desk, serve(&longer))
+}
+
+#[test]
+fn what_was_signed_before_a_rewriting_is_kept_although_it_came_after_the_entry() {
+    for (fetch, out) in [("receipt get 2", "second"), ("dossier get organization/tsb", "tsb.tar")] {
+        let (desk, other) = forked();
+        let fetch = format!("{fetch} --out {}", desk.path(out).display());
+        desk.must(&fetch);
+        let said = desk.must(&format!("{fetch} --node {other}")).talk;
+        let check = said.lines().find_map(|line| Some(line.split_once("or worse: plenary ")?.1)).expect(&said);
+        let found = desk.fails(&format!("{check} --node {other}"), Exit::Contradiction);
+        assert!(found.contains("validators have signed two histories"), "{found}");
+    }
+}
+
+#[test]
+fn a_dossier_that_is_renewed_leaves_no_copy() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    let fetch = format!("dossier get organization/tsb --out {}", desk.path("tsb.tar").display());
+    desk.must(&fetch);
+    announce(&desk);
+    let said = desk.must(&fetch).talk;
+    assert!(!said.contains("kept "), "{said}");
+}

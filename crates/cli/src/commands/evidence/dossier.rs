@@ -6,7 +6,8 @@
 use std::path::{Path, PathBuf};
 
 use plenary_core::{
-    Digest, Disclosure, Dossier, DossierError, Subject, archive::ARCHIVE_BYTES_MAX, commitment::DISCLOSURE_BYTES_MAX,
+    Checkpoint, Digest, Disclosure, Dossier, DossierError, Subject, archive::ARCHIVE_BYTES_MAX,
+    commitment::DISCLOSURE_BYTES_MAX,
 };
 use plenary_rpc::{answer, client::ClientError, reason::Reason};
 use plenary_verifier::dossier::{DossierBundle, check_dossier};
@@ -15,12 +16,12 @@ use serde_json::json;
 use crate::{
     args::{DossierArgs, DossierVerb},
     client::{anchors, session::Session},
-    commands::verify::dossier::{read_older, unpacking},
+    commands::verify::dossier::{is_one, read_older, unpacking},
     exit::Exit,
     files::{read_file, replace},
-    problem::Problem,
+    problem::{EvidenceProblem, Problem},
     screen::Screen,
-    submission::document,
+    submission::{document, receipt::of_another_log},
     text::quoted,
 };
 
@@ -91,7 +92,7 @@ pub fn get(
     let mut dossier = Dossier::read(&answer.file.0).map_err(unreadable)?;
     if dossier.about.subject != *subject {
         let (asked, found) = (format!("the dossier of {subject}"), dossier.about.subject.to_string());
-        return Err(Problem::OtherEvidence { asked, found });
+        return Err(EvidenceProblem::Other { asked, found }.into());
     }
     for path in &args.documents {
         let content = read_file(path, document::BYTES_MAX)?;
@@ -117,6 +118,7 @@ pub fn get(
         return Ok(exit);
     }
     let path = args.out.clone().unwrap_or_else(|| PathBuf::from(format!("{}.tar", subject.as_str().replace('/', "."))));
+    keep_earlier(&path, &dossier, session, screen)?;
     replace(&path, &bytes)?;
     let path = path.display().to_string();
     let digest = Digest::of(&bytes);
@@ -131,6 +133,30 @@ pub fn get(
     screen.say(&format!("dossier    of {subject}: {entries} entries, {chains} chains ({told})"));
     screen.next(&format!("plenary verify dossier {}", quoted(&path)));
     Ok(exit)
+}
+
+/// Copies the dossier at `path` beside it, unless it is of one log with the `next`.
+///
+/// Its checkpoint may be all that is left to show what validators had signed before they rewrote the ledger.
+fn keep_earlier(
+    path: &Path,
+    next: &Dossier<'_>,
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+) -> Result<(), Problem> {
+    let bytes = if path.is_file() && is_one(path) { read_file(path, ARCHIVE_BYTES_MAX)? } else { return Ok(()) };
+    let Ok(earlier) = Dossier::read(&bytes) else { return Ok(()) };
+    let head = |it: &Dossier<'_>| Some(Checkpoint::parse(str::from_utf8(&it.checkpoint).ok()?).ok()?.head);
+    if head(&earlier).zip(head(next)).is_none_or(|(earlier, next)| session.remote.shows_one_log(earlier, next)) {
+        return Ok(());
+    }
+    let aside = path.with_extension(format!("earlier-{:.12}.tar", Digest::of(&bytes).to_hex()));
+    replace(&aside, &bytes)?;
+    screen.say(&format!("kept       the dossier that was there as {}", aside.display()));
+    if earlier.entries.get(&0).map(|it| &it.entry) == next.entries.get(&0).map(|it| &it.entry) {
+        screen.warn(&[of_another_log(&aside)]);
+    }
+    Ok(())
 }
 
 /// Adds the subject to a node's word that there is no such one: it is not quite what the person has typed.

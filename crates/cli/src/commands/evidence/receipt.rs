@@ -2,8 +2,8 @@
 
 use std::{path::Path, time::Duration};
 
-use plenary_core::{Digest, Genesis, Outcome, Receipt, RecordEntry, RecordFile};
-use plenary_rpc::answer::{FindingWord, RuleFinding, SubmissionState};
+use plenary_core::{Digest, Genesis, Outcome, Receipt, RecordEntry, RecordFile, Subject};
+use plenary_rpc::answer::{RuleFinding, SubmissionState};
 use plenary_verifier::{checks, receipt::FileIdentity};
 use serde_json::json;
 
@@ -15,7 +15,8 @@ use crate::{
     problem::Problem,
     screen::{Screen, findings, record},
     submission::{
-        document, receipt,
+        document,
+        receipt::{self, Claim},
         receipt_folder::{ReceiptFiles, ReceiptFolder},
     },
     text::{plain, quoted},
@@ -31,10 +32,10 @@ pub fn run(verb: &ReceiptVerb, session: &Session<'_>, screen: &mut Screen<'_>) -
 }
 
 fn get(session: &Session<'_>, screen: &mut Screen<'_>, what: &str, out: Option<&Path>) -> Result<Exit, Problem> {
-    let (id, usual) = find(session, screen, what)?;
+    let (id, claim, usual) = find(session, screen, what)?;
     let is_usual = out.is_none();
     let folder = out.map_or(usual, |path| ReceiptFolder::at(path.to_path_buf()));
-    receipt::save_receipt(session, screen, id, &folder)?;
+    receipt::save_receipt(session, screen, (id, claim.as_ref()), &folder)?;
     let path = folder.path().display().to_string();
     screen.json(&json!({ "id": id.to_string(), "folder": path }))?;
     screen.show(&path)?;
@@ -47,8 +48,12 @@ fn get(session: &Session<'_>, screen: &mut Screen<'_>, what: &str, out: Option<&
     })
 }
 
-/// The record that `what` names, and the usual folder of its receipt.
-fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(Digest, ReceiptFolder), Problem> {
+/// The record that `what` names, the node's word for that if it takes one, and the usual folder of its receipt.
+fn find(
+    session: &Session<'_>,
+    screen: &mut Screen<'_>,
+    what: &str,
+) -> Result<(Digest, Option<Claim>, ReceiptFolder), Problem> {
     let path = Path::new(what);
     let folder = ReceiptFolder::beside(path);
     let kept = match folder.record()? {
@@ -56,17 +61,19 @@ fn find(session: &Session<'_>, screen: &mut Screen<'_>, what: &str) -> Result<(D
         None => folder.receipt()?.map(|held| read(&held)).transpose()?.map(|(record, ..)| record),
     };
     if path.is_file() {
-        return Ok((of_file(session, screen, path, kept.as_ref())?, folder));
+        return Ok((of_file(session, screen, path, kept.as_ref())?, None, folder));
     }
     if let Some(kept) = kept {
-        return Ok((kept.id(), folder));
+        return Ok((kept.id(), None, folder));
     }
-    let id = match Digest::parse(what) {
-        Some(id) => id,
-        None if what.bytes().all(|byte| byte.is_ascii_digit()) => lookup::find(session, what)?.line.id.0,
-        None => by_number(session, what)?,
+    let (id, claim) = match Digest::parse(what) {
+        Some(id) => (id, None),
+        None if what.bytes().all(|byte| byte.is_ascii_digit()) => {
+            (lookup::find(session, what)?.line.id.0, what.parse().ok().map(Claim::At))
+        }
+        None => by_number(session, what).map(|(id, subject)| (id, Some(Claim::About(subject))))?,
     };
-    Ok((id, receipt::default_folder(session, id)?))
+    Ok((id, claim, receipt::default_folder(session, id)?))
 }
 
 /// The record of a file, beside which one may be `kept` already.
@@ -123,12 +130,12 @@ fn by_content(
     ))
 }
 
-/// The first record about the contribution, the deliverable or the meeting with this number.
-fn by_number(session: &Session<'_>, number: &str) -> Result<Digest, Problem> {
+/// The first record about the contribution, the deliverable or the meeting with this number, and which it is.
+fn by_number(session: &Session<'_>, number: &str) -> Result<(Digest, Subject), Problem> {
     for kind in ["contribution", "deliverable", "meeting"] {
-        let chain = lookup::chain(session, &session.subject(&format!("{kind}/{number}"))?)?;
-        if let Some(first) = chain.first() {
-            return Ok(first.id.0);
+        let subject = session.subject(&format!("{kind}/{number}"))?;
+        if let Some(first) = lookup::chain(session, &subject)?.first() {
+            return Ok((first.id.0, subject));
         }
     }
     Err(Problem::not_found(
@@ -167,16 +174,7 @@ fn show(screen: &mut Screen<'_>, file: &Path) -> Result<Exit, Problem> {
     let (folder, held) = held(file)?;
     let (record, outcome, proof) = read(&held)?;
     let notice = Genesis::from_line(&held.genesis).ok().and_then(|genesis| genesis.notice);
-    let findings: Vec<RuleFinding> = outcome
-        .findings
-        .iter()
-        .map(|line| RuleFinding {
-            rule: line.rule.clone(),
-            clause: line.clause.clone(),
-            result: FindingWord::from(line.result),
-            facts: line.facts.clone(),
-        })
-        .collect();
+    let findings: Vec<RuleFinding> = outcome.findings.iter().cloned().map(RuleFinding::from).collect();
     screen.json(&json!({
         "id": record.id().to_string(),
         "type": record.record().record_type,

@@ -15,20 +15,35 @@ use crate::{
     client::{anchors, session::Session},
     commands::verify::mishap,
     exit::Exit,
-    files::{read_file, read_text},
+    files::{decode, read_file, read_text},
     problem::Problem,
     screen::Screen,
     submission::document,
     text::quoted,
 };
 
-/// A checkpoint that somebody has kept: its text, or that of a receipt's proof.
+/// What is said of a file that `--since` cannot read.
+const OLDER: &str = "give a checkpoint, the proof of a receipt, or a dossier";
+
+/// A checkpoint that somebody has kept: its text, a receipt's proof, or a dossier.
 pub fn read_older(path: &Path) -> Result<Checkpoint, Problem> {
-    let text = read_text(path, RECEIPT_BYTES_MAX)?;
-    Receipt::parse(&text).map(|receipt| receipt.checkpoint).or_else(|_| Checkpoint::parse(&text)).map_err(|error| {
-        let what = format!("{} is no checkpoint: {error}", path.display());
-        Problem::usage(what, "give a checkpoint, or the proof of a receipt")
-    })
+    let text = older_text(path)?;
+    Receipt::parse(&text)
+        .map(|receipt| receipt.checkpoint)
+        .or_else(|_| Checkpoint::parse(&text))
+        .map_err(|error| Problem::usage(format!("{} is no checkpoint: {error}", path.display()), OLDER))
+}
+
+/// The text in which it stands.
+pub fn older_text(path: &Path) -> Result<String, Problem> {
+    // A pipe can be read only once.
+    if !path.is_file() || !is_one(path) {
+        return read_text(path, RECEIPT_BYTES_MAX);
+    }
+    let bytes = read_file(path, ARCHIVE_BYTES_MAX)?;
+    let dossier =
+        Dossier::read(&bytes).map_err(|error| Problem::usage(format!("{}: {error}", path.display()), OLDER))?;
+    decode(path, &dossier.checkpoint)
 }
 
 /// Whether a file looks like a dossier, so that it is checked as one.

@@ -9,13 +9,13 @@ use plenary_core::Digest;
 
 use crate::{
     client::machine::Machine,
-    commands::verify::{epochs::Epochs, fork::SignedHead, unverified::Unverified},
+    commands::verify::{dossier::older_text, epochs::Epochs, fork::SignedHead, unverified::Unverified},
     files::{make_folder, read_file, replace},
     problem::Problem,
     screen::Screen,
 };
 
-/// The longest checkpoint or receipt file, in bytes.
+/// The longest checkpoint, in bytes.
 const BYTES_MAX: usize = 65_536;
 
 /// Where the heads of one ledger are kept.
@@ -42,7 +42,7 @@ impl KnownHeads {
     pub fn heads(&self, since: Option<&std::path::Path>, epochs: &Epochs) -> Result<Vec<SignedHead>, Unverified> {
         let mut heads = Vec::new();
         if let Some(path) = since {
-            heads.push(epochs.read(&text(path.to_path_buf())?, format!("in {}", path.display()))?);
+            heads.push(epochs.read(&older_text(path)?, format!("in {}", path.display()))?);
         }
         if let Some(kept) = self.kept()? {
             heads.push(epochs.read(&kept, "seen before".to_owned())?);

@@ -5,7 +5,6 @@
 //! time. Nothing is replayed.
 
 use plenary_core::merkle;
-use plenary_rpc::client::ClientError;
 use plenary_verifier::checks::{self, TrustedGenesis};
 
 use crate::{
@@ -94,15 +93,7 @@ pub fn one_history(mut heads: Vec<HeadOfNode<'_>>) -> Result<Vec<SignedHead>, Un
 
 fn extends(first: &SignedHead, second: &SignedHead, node: &Remote) -> Result<(), Unverified> {
     let (small, large) = (first.checkpoint.head, second.checkpoint.head);
-    let path = if small.size == large.size {
-        Vec::new()
-    } else {
-        match node.ask(async |client| client.consistency(small.size, large.size).await) {
-            Ok(answer) => answer.path.into_iter().map(|hash| hash.0).collect(),
-            Err(Problem::Node(ClientError::Refused { .. })) => Vec::new(),
-            Err(problem) => return Err(problem.into()),
-        }
-    };
+    let path = node.path_between(small, large)?;
     let fork = |path| Unverified::Fork(Box::new(Fork { first: first.clone(), second: second.clone(), path }));
     merkle::verify_consistency(&small, &large, &path).map_err(|_| fork(path))
 }
