@@ -10,6 +10,7 @@ use std::{
 
 use plenary_input::saved::{self, SavedError};
 use plenary_node::home::{self, sync_parent};
+use tempfile::Builder;
 
 use crate::problem::Problem;
 
@@ -68,10 +69,16 @@ pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Problem> {
     if let Some(kind) = irreplaceable(path) {
         return Err(Problem::taken(format!("{} is {kind}, and stays as it is", path.display()), "name another file"));
     }
-    let part = path.with_added_extension("part");
-    let written = File::create(&part).and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()));
-    let placed = written.and_then(|()| fs::rename(&part, path)).and_then(|()| sync_parent(path));
-    placed.map_err(|error| Problem::file(path, error))
+    let place = || {
+        // Under a name of its own, which neither a command that runs meanwhile nor a browser's download has.
+        let folder = path.parent().unwrap_or(path);
+        let mut part =
+            Builder::new().prefix("plenary-").suffix(".part").make_in(folder, |part| File::create_new(part))?;
+        part.as_file_mut().write_all(bytes)?;
+        part.as_file().sync_all()?;
+        part.persist(path).map_err(io::Error::from).and_then(|_| sync_parent(path))
+    };
+    place().map_err(|error| Problem::file(path, error))
 }
 
 /// What is at `path`, if nobody can have meant to write in its place.
@@ -139,6 +146,33 @@ mod tests {
             assert_eq!(replace(file.path(), b"new").is_err(), stays, "{there:?}");
             assert_eq!(fs::read(&file).unwrap(), if stays { there } else { b"new" });
         }
+    }
+
+    #[test]
+    fn no_other_file_is_touched_and_none_is_left() {
+        let folder = tempfile::tempdir().unwrap();
+        let (file, download) = (folder.path().join("a.tar"), folder.path().join("a.tar.part"));
+        fs::write(&download, "a browser's").unwrap();
+        replace(&file, b"new").unwrap();
+        assert_eq!(fs::read(&download).unwrap(), b"a browser's");
+        assert_eq!(fs::metadata(&file).unwrap().permissions(), fs::metadata(&download).unwrap().permissions());
+        fs::create_dir(folder.path().join("folder")).unwrap();
+        assert!(replace(&folder.path().join("folder"), b"new").is_err());
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 3);
+    }
+
+    #[test]
+    fn of_several_writers_at_once_each_leaves_a_whole_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("file");
+        let write = |byte: u8| {
+            for _ in 0..20 {
+                replace(&file, &[byte; 4_096]).unwrap();
+                let there = fs::read(&file).unwrap();
+                assert_eq!(there, [there[0]; 4_096]);
+            }
+        };
+        std::thread::scope(|scope| (0..4).for_each(|byte| drop(scope.spawn(move || write(byte)))));
     }
 
     #[test]
