@@ -241,9 +241,10 @@ pub fn submit(
         }
         submission => submission?,
     };
-    screen.json(&submission)?;
+    let printed = screen.json(&submission);
     let line = submission.record.ok_or(Problem::Defect("a final record came without its entry"))?;
-    screen.show(&recorded(&line))?;
+    // The record is final whether or not that can be printed, so its files and its receipt follow all the same.
+    let printed = printed.and_then(|()| screen.show(&recorded(&line)));
     // The receipt may not be there yet, and the files need not wait for it.
     let sent = transfer::put_named(file.record(), session, screen);
     let number = line.number.as_deref().map(plain).unwrap_or_default();
@@ -251,7 +252,7 @@ pub fn submit(
     if let (Err(_), Err(problem)) = (&sent, &saved) {
         screen.say(&problem.message());
     }
-    sent.and(saved)?;
+    sent.and(saved).and(printed)?;
     screen.done(&follow_up.next.replace("{number}", &number))
 }
 

@@ -200,3 +200,17 @@ fn a_dossier_that_is_renewed_leaves_no_copy() {
     let said = desk.must(&fetch).talk;
     assert!(!said.contains("kept "), "{said}");
 }
+
+#[test]
+fn a_submission_is_completed_although_its_output_finds_no_room() {
+    for flags in ["", " --json"] {
+        let memory = group();
+        let desk = Desk::new(&serve(&memory), june);
+        announce(&desk);
+        let words = (submit(&desk, "Paper") + flags).split(' ').map(str::to_owned).collect();
+        let (exit, said) = desk.type_before(words, &mut [0_u8; 0].as_mut_slice());
+        assert!(exit == Exit::Unexpected && said.contains("the output could not be written"), "{said}");
+        let file = desk.path("paper.txt").display().to_string();
+        desk.must(&format!("verify {file} --anchor {}", memory.id()));
+    }
+}
