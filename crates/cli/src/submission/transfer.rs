@@ -5,7 +5,7 @@
 //! Where it asks for a signature, one request is signed, and nothing else.
 
 use std::{
-    fs::{self, File, OpenOptions},
+    fs::{self, File, OpenOptions, TryLockError},
     io::Write as _,
     path::Path,
     time::Duration,
@@ -156,6 +156,8 @@ fn upload(
 }
 
 /// Writes a document into a new file, and checks that it is the one.
+///
+/// It goes on from what an interrupted attempt has left in `NAME.partial`.
 pub fn fetch(digest: &Digest, path: &Path, session: &Session<'_>) -> Result<FileIdentity, Problem> {
     if path.exists() {
         return Err(Problem::FileExists { path: path.to_path_buf() });
@@ -163,6 +165,10 @@ pub fn fetch(digest: &Digest, path: &Path, session: &Session<'_>) -> Result<File
     let partial = path.with_added_extension("partial");
     let file = OpenOptions::new().create(true).append(true).open(&partial);
     let mut file = file.map_err(|error| Problem::file(&partial, error))?;
+    // Another command would go on writing to what this one has checked. Not every disk has locks.
+    if let Err(TryLockError::WouldBlock) = file.try_lock() {
+        return Err(Problem::taken(format!("another command is fetching {}", path.display()), "wait for its end"));
+    }
     let begun = file.metadata().map_err(|error| Problem::file(&partial, error))?.len();
     let missing = begun..u64::try_from(BYTES_MAX).unwrap_or(u64::MAX);
     let mut failed = None;
@@ -179,7 +185,9 @@ pub fn fetch(digest: &Digest, path: &Path, session: &Session<'_>) -> Result<File
     let found = FileIdentity::of(&read_file(&partial, BYTES_MAX)?);
     if found.digest != *digest {
         fs::remove_file(&partial).map_err(|error| Problem::file(&partial, error))?;
-        return Err(Problem::OtherContent { expected: *digest, found: found.digest });
+        // What was there may have been the beginning of another revision, which is no fault of the node's.
+        let other = Problem::OtherContent { expected: *digest, found: found.digest };
+        return if begun == 0 { Err(other) } else { fetch(digest, path, session) };
     }
     fs::rename(&partial, path).map_err(|error| Problem::file(path, error))?;
     Ok(found)

@@ -6,6 +6,7 @@ mod conclusion;
 mod desk;
 mod documented;
 mod dossiers;
+mod downloads;
 mod dry_runs;
 mod exits;
 mod export;
