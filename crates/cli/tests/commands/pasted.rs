@@ -131,3 +131,11 @@ fn an_older_checkpoint_may_come_through_a_pipe() {
     let (code, said) = paste(&desk, &lines);
     assert_eq!(code, Some(0), "{said}");
 }
+
+#[test]
+fn a_document_in_place_of_an_older_checkpoint_is_no_verdict_on_the_ledger() {
+    let (desk, _, anchor) = contributed();
+    std::fs::write(desk.path("letter.txt"), b"caf\xe9\n").unwrap();
+    let (code, said) = paste(&desk, &format!("plenary verify ledger --anchor {anchor} --since letter.txt"));
+    assert!(code == Some(2) && said.contains("error: letter.txt is no checkpoint"), "{said}");
+}

@@ -23,27 +23,27 @@ use crate::{
 };
 
 /// What is said of a file that `--since` cannot read.
-const OLDER: &str = "give a checkpoint, the proof of a receipt, or a dossier";
+pub const OLDER: &str = "give a checkpoint, the proof of a receipt, or a dossier";
 
 /// A checkpoint that somebody has kept: its text, a receipt's proof, or a dossier.
 pub fn read_older(path: &Path) -> Result<Checkpoint, Problem> {
-    let text = older_text(path)?;
+    let text = checkpoint_in(path)?.map_or_else(|| read_text(path, RECEIPT_BYTES_MAX), Ok)?;
     Receipt::parse(&text)
         .map(|receipt| receipt.checkpoint)
         .or_else(|_| Checkpoint::parse(&text))
         .map_err(|error| Problem::usage(format!("{} is no checkpoint: {error}", path.display()), OLDER))
 }
 
-/// The text in which it stands.
-pub fn older_text(path: &Path) -> Result<String, Problem> {
+/// The text of a dossier's checkpoint; none if the file is no dossier.
+pub fn checkpoint_in(path: &Path) -> Result<Option<String>, Problem> {
     // A pipe can be read only once.
     if !path.is_file() || !is_one(path) {
-        return read_text(path, RECEIPT_BYTES_MAX);
+        return Ok(None);
     }
     let bytes = read_file(path, ARCHIVE_BYTES_MAX)?;
     let dossier =
         Dossier::read(&bytes).map_err(|error| Problem::usage(format!("{}: {error}", path.display()), OLDER))?;
-    decode(path, &dossier.checkpoint)
+    decode(path, &dossier.checkpoint).map(Some)
 }
 
 /// Whether a file looks like a dossier, so that it is checked as one.

@@ -9,13 +9,18 @@ use plenary_core::Digest;
 
 use crate::{
     client::machine::Machine,
-    commands::verify::{dossier::older_text, epochs::Epochs, fork::SignedHead, unverified::Unverified},
+    commands::verify::{
+        dossier::{OLDER, checkpoint_in},
+        epochs::Epochs,
+        fork::SignedHead,
+        unverified::Unverified,
+    },
     files::{make_folder, read_file, replace},
     problem::Problem,
     screen::Screen,
 };
 
-/// The longest checkpoint, in bytes.
+/// The longest checkpoint or receipt file, in bytes.
 const BYTES_MAX: usize = 65_536;
 
 /// Where the heads of one ledger are kept.
@@ -42,7 +47,8 @@ impl KnownHeads {
     pub fn heads(&self, since: Option<&std::path::Path>, epochs: &Epochs) -> Result<Vec<SignedHead>, Unverified> {
         let mut heads = Vec::new();
         if let Some(path) = since {
-            heads.push(epochs.read(&older_text(path)?, format!("in {}", path.display()))?);
+            let older = checkpoint_in(path)?.map_or_else(|| text(path.to_path_buf()), Ok)?;
+            heads.push(epochs.read(&older, format!("in {}", path.display()))?);
         }
         if let Some(kept) = self.kept()? {
             heads.push(epochs.read(&kept, "seen before".to_owned())?);
@@ -77,7 +83,5 @@ impl KnownHeads {
 
 fn text(path: PathBuf) -> Result<String, Problem> {
     let bytes = read_file(&path, BYTES_MAX)?;
-    String::from_utf8(bytes).map_err(|_| {
-        Problem::usage(format!("{} is no checkpoint", path.display()), "give a checkpoint, or the proof of a receipt")
-    })
+    String::from_utf8(bytes).map_err(|_| Problem::usage(format!("{} is no checkpoint", path.display()), OLDER))
 }
