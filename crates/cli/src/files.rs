@@ -1,6 +1,7 @@
 //! Files as this program reads and writes them: no further than a limit, and never half.
 
 use std::{
+    collections::BTreeMap,
     ffi::OsString,
     fs::{self, File, OpenOptions},
     io::{self, Read as _, Write as _},
@@ -10,7 +11,7 @@ use std::{
 
 use plenary_input::saved::{self, SavedError};
 use plenary_node::home::{self, sync_parent};
-use tempfile::Builder;
+use tempfile::{Builder, TempPath};
 
 use crate::problem::Problem;
 
@@ -66,19 +67,34 @@ pub fn read_within(path: &Path, limit: usize) -> io::Result<Vec<u8>> {
 
 /// Puts a file in place as a whole and on the disk, so that neither a reader nor a power cut leaves half of it.
 pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Problem> {
-    if let Some(kind) = irreplaceable(path) {
-        return Err(Problem::taken(format!("{} is {kind}, and stays as it is", path.display()), "name another file"));
+    replace_all(&[(path, bytes)])
+}
+
+/// The same for files that belong together: none is put in place before all are on the disk, which may fill up.
+pub fn replace_all(files: &[(impl AsRef<Path>, &[u8])]) -> Result<(), Problem> {
+    let mut parts = Vec::new();
+    for (path, bytes) in files {
+        let path = path.as_ref();
+        if let Some(kind) = irreplaceable(path) {
+            let what = format!("{} is {kind}, and stays as it is", path.display());
+            return Err(Problem::taken(what, "name another file"));
+        }
+        parts.push((path, write_beside(path, bytes).map_err(|error| Problem::file(path, error))?));
     }
-    let place = || {
-        // Under a name of its own, which neither a command that runs meanwhile nor a browser's download has.
-        let folder = path.parent().unwrap_or(path);
-        let mut part =
-            Builder::new().prefix("plenary-").suffix(".part").make_in(folder, |part| File::create_new(part))?;
-        part.as_file_mut().write_all(bytes)?;
-        part.as_file().sync_all()?;
-        part.persist(path).map_err(io::Error::from).and_then(|_| sync_parent(path))
-    };
-    place().map_err(|error| Problem::file(path, error))
+    let one_in_each_folder: BTreeMap<_, _> = parts.iter().map(|(path, _)| (path.parent(), *path)).collect();
+    for (path, part) in parts {
+        part.persist(path).map_err(|failed| Problem::file(path, failed.error))?;
+    }
+    one_in_each_folder.into_values().try_for_each(|path| sync_parent(path).map_err(|error| Problem::file(path, error)))
+}
+
+/// Writes a file under a name of its own, which neither a command that runs meanwhile nor a browser's download has.
+fn write_beside(path: &Path, bytes: &[u8]) -> io::Result<TempPath> {
+    let folder = path.parent().unwrap_or(path);
+    let mut part = Builder::new().prefix("plenary-").suffix(".part").make_in(folder, |part| File::create_new(part))?;
+    part.as_file_mut().write_all(bytes)?;
+    part.as_file().sync_all()?;
+    Ok(part.into_temp_path())
 }
 
 /// What is at `path`, if nobody can have meant to write in its place.
@@ -101,7 +117,8 @@ pub fn make_folder(path: &Path) -> Result<(), Problem> {
 
 /// Puts a file of an export in its place in a folder, which is made if it is not there.
 ///
-/// Nobody waits for the disk: an export has thousands of files, and can be made again.
+/// Nobody waits for the disk: an export has thousands of files, and can be made again. A part has the same name each
+/// time, so that what an interrupted export has left is gone after the next.
 pub fn write_into(folder: &Path, name: &str, bytes: &[u8]) -> Result<(), Problem> {
     let path = folder.join(name);
     let (parent, part) = (path.parent().unwrap_or(folder), path.with_added_extension("part"));

@@ -31,7 +31,7 @@ use plenary_verifier::{
 };
 
 use crate::{
-    files::{make_folder, read_file, replace, write_into},
+    files::{make_folder, read_file, replace, replace_all, write_into},
     problem::Problem,
 };
 
@@ -87,19 +87,22 @@ impl ReceiptFolder {
 
     /// Writes the record file as it was signed.
     pub fn write_record(&self, record: &[u8]) -> Result<(), Problem> {
-        self.write("record", record)
+        make_folder(&self.0)?;
+        replace(&self.0.join("record"), record)
     }
 
-    /// Writes the receipt of a record that is final.
+    /// Writes the receipt of a record that is final; one that is here stays whole if a file cannot be written.
     pub fn write_receipt(&self, receipt: &ReceiptFiles) -> Result<(), Problem> {
-        self.write("genesis", &receipt.genesis)?;
-        self.write("entry", &receipt.entry)?;
-        self.write("proof", &receipt.proof)?;
-        if let Some((seal, path)) = &receipt.tip {
-            self.write("seal", seal)?;
-            self.write("seal.path", path)?;
+        let files: Vec<_> = receipt.named().into_iter().map(|(name, bytes)| (self.0.join(name), bytes)).collect();
+        files.iter().filter_map(|(path, _)| path.parent()).try_for_each(make_folder)?;
+        replace_all(&files)?;
+        // The receipt that was here may have had more changes of validators.
+        for path in self.halves().filter(|half| files.iter().all(|(path, _)| path != half)) {
+            fs::remove_file(&path).map_err(|error| Problem::file(&path, error))?;
         }
-        self.write_epochs(&receipt.epochs)
+        // It stays unless it is empty: somebody may keep files of their own in it.
+        drop(fs::remove_dir(self.0.join(EPOCHS)));
+        Ok(())
     }
 
     /// Copies the receipt that is here to a folder of its own, unless it is damaged or `next` shows the same.
@@ -128,23 +131,6 @@ impl ReceiptFolder {
         let folders = fs::read_dir(self.0.join(EARLIER)).ok()?.flatten().map(|folder| Self(folder.path()));
         let holds = |held: ReceiptFiles| held.check(Some(file), anchor).verdict == Verdict::Verified;
         folders.filter(|folder| folder.whole().is_ok_and(holds)).min_by(|one, other| one.0.cmp(&other.0))
-    }
-
-    /// Writes the changes of validators in place of those of an earlier receipt.
-    fn write_epochs(&self, changes: &[ProvenEntry]) -> Result<(), Problem> {
-        let folder = self.0.join(EPOCHS);
-        self.halves().try_for_each(|path| fs::remove_file(&path).map_err(|error| Problem::file(&path, error)))?;
-        if changes.is_empty() {
-            // It stays if somebody keeps files of their own in it.
-            drop(fs::remove_dir(&folder));
-        } else {
-            make_folder(&folder)?;
-        }
-        for (number, (entry, proof)) in (1_u32..).zip(changes) {
-            self.write(&format!("{EPOCHS}/{number:04}.entry"), entry)?;
-            self.write(&format!("{EPOCHS}/{number:04}.proof"), proof)?;
-        }
-        Ok(())
     }
 
     /// The changes of validators; a gap among them is a file that is missing.
@@ -213,11 +199,6 @@ impl ReceiptFolder {
     fn read(&self, name: &str) -> Result<Vec<u8>, Problem> {
         read_file(&self.0.join(name), BYTES_MAX)
     }
-
-    fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Problem> {
-        make_folder(&self.0)?;
-        replace(&self.0.join(name), bytes)
-    }
 }
 
 impl ReceiptFiles {
@@ -230,6 +211,19 @@ impl ReceiptFiles {
             epochs: proven(receipt.epochs),
             tip: Some((receipt.seal.into_bytes(), receipt.seal_path.into_bytes())),
         }
+    }
+
+    /// Its files, each with its name in the folder.
+    fn named(&self) -> Vec<(String, &[u8])> {
+        let mut files = vec![("genesis".into(), &self.genesis), ("entry".into(), &self.entry)];
+        for (number, (entry, proof)) in (1_u32..).zip(&self.epochs) {
+            files.push((format!("{EPOCHS}/{number:04}.entry"), entry));
+            files.push((format!("{EPOCHS}/{number:04}.proof"), proof));
+        }
+        files.extend(self.tip.iter().flat_map(|(seal, path)| [("seal".into(), seal), ("seal.path".into(), path)]));
+        // Last, so that a first receipt that was cut short counts as missing rather than false.
+        files.push(("proof".into(), &self.proof));
+        files.into_iter().map(|(name, bytes)| (name, bytes.as_slice())).collect()
     }
 
     /// The id of its record, if that can be read.
@@ -283,18 +277,35 @@ mod tests {
 
     use super::*;
 
+    /// A receipt with so many changes of validators, of which each file holds `text`.
+    fn receipt_of(text: &str, changes: usize) -> ReceiptFiles {
+        let (one, two) = (|| text.as_bytes().to_vec(), (text.into(), text.into()));
+        ReceiptFiles { genesis: one(), entry: one(), proof: one(), epochs: vec![two.clone(); changes], tip: Some(two) }
+    }
+
     #[test]
     fn a_receipt_replaces_the_changes_of_an_earlier_one_and_nothing_else() {
         let folder = tempfile::tempdir().unwrap();
         let receipt = ReceiptFolder::at(folder.path().to_path_buf());
-        let change = || (b"entry".to_vec(), b"proof".to_vec());
-        receipt.write_epochs(&[change(), change()]).unwrap();
+        receipt.write_receipt(&receipt_of("earlier", 2)).unwrap();
         let notes = folder.path().join("epochs/notes.txt");
         fs::write(&notes, "an auditor's own").unwrap();
-        for changes in [vec![change()], vec![]] {
-            receipt.write_epochs(&changes).unwrap();
-            assert_eq!((receipt.epochs().unwrap().len(), notes.exists()), (changes.len(), true));
+        for changes in [1, 0] {
+            receipt.write_receipt(&receipt_of("next", changes)).unwrap();
+            assert_eq!((receipt.epochs().unwrap().len(), notes.exists()), (changes, true));
         }
+    }
+
+    #[test]
+    fn a_receipt_stays_whole_if_a_file_of_the_next_cannot_be_written() {
+        let folder = tempfile::tempdir().unwrap();
+        let receipt = ReceiptFolder::at(folder.path().to_path_buf());
+        // Nothing is written in place of a PDF.
+        let earlier = ReceiptFiles { tip: Some((b"seal".into(), b"%PDF-".into())), ..receipt_of("earlier", 2) };
+        receipt.write_receipt(&earlier).unwrap();
+        assert!(receipt.write_receipt(&receipt_of("next", 1)).is_err());
+        assert_eq!(receipt.whole().unwrap(), earlier);
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 6, "no part is left");
     }
 
     #[test]
