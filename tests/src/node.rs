@@ -111,6 +111,11 @@ const HONEST: Validators = Validators {
 impl Node {
     /// A node of a new ledger whose receipts and dossiers are verified.
     pub fn honest() -> Arc<Self> {
+        Self::honest_but(|_| {})
+    }
+
+    /// The same, of a ledger that is founded otherwise.
+    pub fn honest_but(change: impl FnOnce(&mut Genesis)) -> Arc<Self> {
         let profile = Profile {
             name: HONEST.names[0],
             unreachable: &[],
@@ -122,7 +127,9 @@ impl Node {
             offers_documents: false,
             tells_of_dossiers: false,
         };
-        Self::new(&Genesis { notice: None, ..HONEST.genesis_of("tsb") }, HONEST, profile)
+        let mut genesis = Genesis { notice: None, ..HONEST.genesis_of("tsb") };
+        change(&mut genesis);
+        Self::new(&genesis, HONEST, profile)
     }
 
     /// A node of a new ledger.

@@ -49,7 +49,11 @@ pub(crate) fn document(text: &str) -> Value {
 
 /// A group with a chair and a member, as the parent and the secretariat set it up.
 pub(crate) fn group() -> Arc<Node> {
-    let memory = Node::honest();
+    group_on(Node::honest())
+}
+
+/// The same on a new ledger of this node.
+fn group_on(memory: Arc<Node>) -> Arc<Node> {
     let ruleset = memory.record(
         "ruleset",
         &[("parent", "tsag")],

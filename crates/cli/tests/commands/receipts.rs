@@ -3,19 +3,19 @@
 use std::fs;
 
 use plenary_cli::exit::Exit;
-use plenary_tests::node::Mood;
+use plenary_tests::node::{Mood, Node};
 
 use crate::{
     announce,
     desk::{Desk, Done, june, serve},
-    group,
+    group, group_on,
     review::submit,
     rewriting::{enrol, rewritten},
 };
 
-/// Where a command says that it has kept an earlier receipt.
+/// Where a command says that it has kept an earlier receipt or dossier.
 fn kept(done: &Done) -> Option<&str> {
-    done.talk.lines().find_map(|line| line.strip_prefix("kept       the receipt that was there as "))
+    done.talk.lines().find_map(|line| Some(line.strip_prefix("kept ")?.split_once(" that was there as ")?.1))
 }
 
 #[test]
@@ -199,6 +199,32 @@ fn a_dossier_that_is_renewed_leaves_no_copy() {
     announce(&desk);
     let said = desk.must(&fetch).talk;
     assert!(!said.contains("kept "), "{said}");
+}
+
+#[test]
+fn a_dossier_that_cannot_be_read_is_kept_and_accuses_nobody() {
+    let desk = Desk::new(&serve(&group()), june);
+    let file = desk.path("tsb.tar");
+    let fetch = format!("dossier get organization/tsb --out {}", file.display());
+    desk.must(&fetch);
+    let whole = fs::read(&file).unwrap();
+    let half = &whole[..whole.len() / 2];
+    fs::write(&file, half).unwrap();
+    let done = desk.must(&fetch);
+    assert_eq!((fs::read(kept(&done).unwrap()).unwrap().as_slice(), &fs::read(&file).unwrap()), (half, &whole));
+    assert!(!done.talk.contains("warn"), "{}", done.talk);
+}
+
+#[test]
+fn evidence_of_another_ledger_is_kept_and_accuses_nobody() {
+    for (fetch, out) in [("receipt get 2", "second"), ("dossier get organization/tsb", "tsb.tar")] {
+        let desk = Desk::new(&serve(&group()), june);
+        let fetch = format!("{fetch} --out {}", desk.path(out).display());
+        desk.must(&fetch);
+        let other = group_on(Node::honest_but(|genesis| genesis.grace_s = 601));
+        let done = Desk::new(&serve(&other), june).must(&fetch);
+        assert!(kept(&done).is_some() && !done.talk.contains("warn"), "{}", done.talk);
+    }
 }
 
 #[test]

@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 
 use plenary_core::{
-    Checkpoint, Digest, Disclosure, Dossier, DossierError, Subject, archive::ARCHIVE_BYTES_MAX,
+    Checkpoint, Digest, Disclosure, Dossier, DossierError, Genesis, Subject, archive::ARCHIVE_BYTES_MAX,
     commitment::DISCLOSURE_BYTES_MAX,
 };
 use plenary_rpc::{answer, client::ClientError, reason::Reason};
@@ -135,7 +135,7 @@ pub fn get(
     Ok(exit)
 }
 
-/// Copies the dossier at `path` beside it, unless it is of one log with the `next`.
+/// Copies the dossier at `path` beside it, unless it is shown to be of one log with the `next`.
 ///
 /// Its checkpoint may be all that is left to show what validators had signed before they rewrote the ledger.
 fn keep_earlier(
@@ -145,15 +145,18 @@ fn keep_earlier(
     screen: &mut Screen<'_>,
 ) -> Result<(), Problem> {
     let bytes = if path.is_file() && is_one(path) { read_file(path, ARCHIVE_BYTES_MAX)? } else { return Ok(()) };
-    let Ok(earlier) = Dossier::read(&bytes) else { return Ok(()) };
+    // One that this program cannot read may be of a later version, or have its checkpoint whole.
+    let earlier = Dossier::read(&bytes).ok();
     let head = |it: &Dossier<'_>| Some(Checkpoint::parse(str::from_utf8(&it.checkpoint).ok()?).ok()?.head);
-    if head(&earlier).zip(head(next)).is_none_or(|(earlier, next)| session.remote.shows_one_log(earlier, next)) {
+    let heads = earlier.as_ref().and_then(head).zip(head(next));
+    if heads.is_some_and(|(earlier, next)| session.remote.shows_one_log(earlier, next)) {
         return Ok(());
     }
     let aside = path.with_extension(format!("earlier-{:.12}.tar", Digest::of(&bytes).to_hex()));
     replace(&aside, &bytes)?;
     screen.say(&format!("kept       the dossier that was there as {}", aside.display()));
-    if earlier.entries.get(&0).map(|it| &it.entry) == next.entries.get(&0).map(|it| &it.entry) {
+    let ledger = |it: &Dossier<'_>| Some(Genesis::ledger(&it.entries.get(&0)?.entry));
+    if heads.is_some() && earlier.as_ref().and_then(ledger) == ledger(next) {
         screen.warn(&[of_another_log(&aside)]);
     }
     Ok(())
