@@ -24,7 +24,7 @@ use crate::{
         draft::Draft,
         receipt::{Claim, RECEIPT_PAUSE, default_folder, save_receipt, short},
         receipt_folder::ReceiptFolder,
-        review::Review,
+        review::{Review, slow_clock},
     },
     text::{plain, quoted},
 };
@@ -238,6 +238,12 @@ pub fn submit(
             error @ (ClientError::Unreachable(_) | ClientError::TimedOut { .. } | ClientError::Protocol { .. }),
         )) => {
             return Err(Problem::Unsettled { error, record: folder.path().join("record") });
+        }
+        Err(Problem::Node(ClientError::Refused { code, mut data })) => {
+            if let Some(remedy) = slow_clock(&data, file.record(), session.machine.now()) {
+                data.remedy = remedy;
+            }
+            return Err(ClientError::Refused { code, data }.into());
         }
         submission => submission?,
     };

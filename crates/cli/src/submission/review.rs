@@ -12,6 +12,7 @@ use plenary_procedure::{
 use plenary_rpc::{
     answer::{FindingWord, Preview, RefusalLine},
     client::ClientError,
+    fault::FaultData,
 };
 
 use crate::{
@@ -51,6 +52,8 @@ impl Review {
         doubts.extend(empty_files(record));
         if let Some(preview) = &preview {
             doubts.extend(misspelt_language(preview));
+            let remedy = preview.refusal.as_ref().and_then(|it| slow_clock(&it.data, record, session.machine.now()));
+            doubts.extend(remedy.map(|remedy| format!("by the ledger's time this has lapsed already: {remedy}")));
             // New keys are confirmed by saying the same again.
             let same = preview.same.as_ref().filter(|_| record.record_type != RecordType::KEY_REPLACE.as_str());
             doubts.extend(same.map(|same| {
@@ -100,6 +103,12 @@ pub fn unsaid(statement: &str, flags: &str, session: &Session<'_>, screen: &mut 
         return Ok(());
     }
     screen.ask_back(&doubt)
+}
+
+/// What helps if a record has lapsed for the ledger and not by this machine's clock: signing again alone would not.
+pub fn slow_clock(refusal: &FaultData, record: &Record, now: Moment) -> Option<String> {
+    let is_behind = refusal.reason == "expired" && now <= record.expires;
+    is_behind.then(|| format!("set this machine's clock, which says {now}, and sign again"))
 }
 
 /// The files with nothing in them, as a failed save or a placeholder of a synchronised folder leaves them.

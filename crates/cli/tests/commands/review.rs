@@ -132,6 +132,18 @@ fn another_key_is_refused_before_it_signs() {
     desk.must(&format!("record sign {file} --key {}", desk.key("tsb")));
 }
 
+#[test]
+fn a_clock_that_is_far_behind_is_named_as_the_cause() {
+    let desk = Desk::new(&serve(&group()), june);
+    announce(&desk);
+    let desk = desk.at(october);
+    desk.must(&submit(&desk, "Paper"));
+    let desk = desk.at(june);
+    let said = desk.fails(&submit(&desk, "Behind"), Exit::Refused);
+    assert!(said.contains("do: set this machine's clock, which says 2017-06-07T09:30:00Z"), "{said}");
+    assert!(said.contains("this has lapsed already"), "who passes a record on is told before signing: {said}");
+}
+
 /// The group's table has the summer of 2017 alone.
 #[test]
 fn a_day_that_the_ledger_will_miscount_is_told() {
