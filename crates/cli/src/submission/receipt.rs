@@ -147,3 +147,24 @@ pub fn of_another_log(kept: &Path) -> String {
 pub fn short(id: Digest) -> String {
     id.to_hex().chars().take(12).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use plenary_core::{Height, Moment};
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn a_submission_s_place_in_the_log_is_held_against_its_proof() {
+        let time = "2017-06-07T09:30:00Z";
+        let line = json!({ "index": 7, "id": Digest::ZERO.to_string(), "type": "meeting.open", "at": time,
+            "signers": [], "height": 0, "time": time, "subjects": [], "findings": [] });
+        let claim = Claim::Recorded(serde_json::from_value(line).unwrap());
+        let time = Moment::parse(time).unwrap();
+        let outcome =
+            Outcome { height: Height::GENESIS, time, number: None, subjects: Vec::new(), findings: Vec::new() };
+        assert_eq!(claim.belied(7, &outcome), None);
+        assert_eq!(claim.belied(8, &outcome), Some(("is entry 7".to_owned(), "is entry 8".to_owned())));
+    }
+}
