@@ -379,7 +379,7 @@ impl Problem {
             Self::Orders { path, error } => explanation_of_orders(path, error),
             Self::Record(error) => Explanation::new(error.to_string(), "correct what is named and try again"),
             Self::File { path, error } => {
-                Explanation::new(format!("{}: {error}", path.display()), "check the path and its permissions")
+                Explanation::new(format!("{}: {error}", path.display()), remedy_of_file(error.kind()))
             }
             Self::FileMissing { path } => Explanation::new(path.display().to_string(), "check the path"),
             Self::FileExists { path } => {
@@ -500,6 +500,17 @@ fn explanation_of_node(error: &ClientError) -> Explanation {
     }
 }
 
+/// What helps if a file cannot be used.
+fn remedy_of_file(kind: io::ErrorKind) -> &'static str {
+    if matches!(kind, io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded) {
+        "make room on that disk, or write to another"
+    } else if kind == io::ErrorKind::FileTooLarge {
+        "check that it is the file that you mean"
+    } else {
+        "check the path and its permissions"
+    }
+}
+
 /// The command to type, where the node's own remedy names methods for programs.
 fn typed_instead(reason: &str) -> Option<&'static str> {
     match reason {
@@ -554,6 +565,19 @@ mod tests {
              do: chmod 600 /home/a/.ssh/id_ed25519\n"
         );
         assert_eq!(problem.exit(), Exit::Key);
+    }
+
+    #[test]
+    fn the_remedy_for_a_file_fits_its_cause() {
+        for (kind, remedy) in [
+            (io::ErrorKind::StorageFull, "do: make room"),
+            (io::ErrorKind::QuotaExceeded, "do: make room"),
+            (io::ErrorKind::FileTooLarge, "do: check that it is the file"),
+            (io::ErrorKind::PermissionDenied, "do: check the path"),
+        ] {
+            let said = Problem::file("a.tar", kind.into()).message();
+            assert!(said.contains(remedy), "{said}");
+        }
     }
 
     #[test]

@@ -24,7 +24,7 @@ pub enum VaultError {
         path: PathBuf,
     },
     /// A file cannot be read or written.
-    #[error("{path} cannot be used: {error}\n  do: let who runs this write there; a service needs ReadWritePaths= for what is not in its home", path = path.display())]
+    #[error("{path} cannot be used: {error}\n  do: check the disk, and let who runs this write there; a service needs ReadWritePaths= for what is not in its home", path = path.display())]
     Io {
         /// The file or folder.
         path: PathBuf,
