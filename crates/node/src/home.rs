@@ -3,6 +3,7 @@
 mod credentials;
 pub mod journal;
 pub mod keyfile;
+mod new_node;
 pub mod openssh;
 mod ownership;
 

@@ -78,6 +78,16 @@ impl Machine {
         done.talk
     }
 
+    /// Types a command that must fail since no file can have more than 16 MiB, and gives what is said.
+    pub(crate) fn runs_out_of_room(&self, line: &str) -> String {
+        let mut limited = Command::new("bash");
+        limited.args(["-c", "trap '' XFSZ; ulimit -f 16384; exec \"$0\" \"$@\"", env!("CARGO_BIN_EXE_plenary")]);
+        limited.env_clear().env("PATH", std::env::var_os("PATH").unwrap()).env("HOME", self.folder.path());
+        let done = Done::of(limited.args(line.split(' ')).current_dir(self.folder.path()).stdin(Stdio::null()));
+        assert!(done.talk.contains("File too large"), "{line}: {done:?}");
+        done.talk
+    }
+
     /// Types a command until it says these words.
     pub(crate) fn until(&self, line: &str, words: &str) -> Done {
         let mut done = self.type_in(line);

@@ -108,6 +108,21 @@ fn a_node_takes_the_open_files_that_it_may_have_and_warns_of_too_few() {
 }
 
 #[test]
+fn a_node_that_found_no_room_is_made_by_the_next_attempt() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 1");
+    machine.must(&format!("backup create backup --home {}", machine.node("secretariat").display()));
+    for line in ["init --home new --name new --org new", "backup restore backup --home restored"] {
+        let said = machine.runs_out_of_room(line);
+        assert!(said.contains("the journal"), "its keys were there by then: {said}");
+        machine.must(line);
+    }
+    let prepare = format!("validators prepare --home restored --out keys.toml --node {}", machine.url("secretariat"));
+    machine.runs_out_of_room(&format!("{prepare} --new-key"));
+    machine.must(&prepare);
+}
+
+#[test]
 fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
     const MARGIN: u64 = 1 << 30;
     let machine = Machine::new();

@@ -130,9 +130,14 @@ impl JournalFile {
         let io = |error| JournalFileError::Io { path: path.to_path_buf(), error };
         let head = journal::blank(Owner { ledger, validator }).map_err(|error| lost(path, error))?;
         let file = OpenOptions::new().write(true).create_new(true).open(path).map_err(io)?;
-        fill(&file, 0, FILE_BYTES).map_err(io)?;
-        let written = file.write_all_at(&head, 0).and_then(|()| hand_over(path)).and_then(|()| file.sync_all());
-        written.and_then(|()| sync_parent(path)).map_err(io)
+        let write = || {
+            fill(&file, 0, FILE_BYTES)?;
+            file.write_all_at(&head, 0)?;
+            hand_over(path)?;
+            file.sync_all().and_then(|()| sync_parent(path))
+        };
+        // Half of a new journal would be taken for a damaged one, whose key may have signed anything.
+        write().inspect_err(|_| drop(fs::remove_file(path))).map_err(io)
     }
 
     /// Makes the journal that a key is born with, when its ledger is not known yet.

@@ -243,15 +243,16 @@ impl Backup {
         }
         home.check_no_credentials()?;
         make_folder(home.path()).map_err(io_of(home.path()))?;
-        let _alone = home.lock()?;
-        let contents = self.replay_to(home, told)?;
-        home.create_keys(new)?;
-        let validator = ValidatorKey::of(&new.validator);
-        JournalFile::create(&home.journal(), contents.ledger, validator).map_err(NodeError::from)?;
-        home.write(&settings, &read(&self.0.join(FILE_NAME))?)?;
-        // Written last: without it a node does not start.
-        home.write(&home.genesis(), &self.genesis()?)?;
-        Ok(contents)
+        home.make_node(&[], || {
+            let contents = self.replay_to(home, told)?;
+            home.create_keys(new)?;
+            let validator = ValidatorKey::of(&new.validator);
+            JournalFile::create(&home.journal(), contents.ledger, validator).map_err(NodeError::from)?;
+            home.write(&settings, &read(&self.0.join(FILE_NAME))?)?;
+            // Written last: without it a node does not start.
+            home.write(&home.genesis(), &self.genesis()?)?;
+            Ok(contents)
+        })
     }
 
     /// Gives the log to a node that has keys and settings, and is about to join `ledger`.

@@ -1,11 +1,11 @@
 //! `plenary init`: makes the home of a node, with its keys and settings.
 
-use std::path::Path;
+use std::{path::Path, slice};
 
 use plenary_core::{Name, ValidatorKey};
 use plenary_node::{
     config::{self, Config},
-    home::{Home, journal::JournalFile},
+    home::{Home, HomeError, journal::JournalFile, make_folder},
 };
 
 use crate::{
@@ -40,15 +40,19 @@ pub fn run(args: &InitArgs, options: &Options, machine: &Machine, screen: &mut S
         .or_insert_with(|| args.address.map_or(listening::ALONE, listening::listening).to_string());
     let config = Config::typed(home.path(), &typed)?;
     let keys = keys::new_keys()?;
-    home.create_keys(&keys)?;
-    JournalFile::begin(&home.journal(), ValidatorKey::of(&keys.validator))?;
     let called = called.filter(|called| !called.ip().is_unspecified());
-    let entrusted = keys::entrust(&home, &name, &org)?;
-    let request = Request::of(name.clone(), org, called, &keys)?;
+    let request = Request::of(name.clone(), org.clone(), called, &keys)?;
     let request_path = home.path().join("request.toml");
     let text = toml::to_string(&request).map_err(|_| Problem::Defect("a request cannot be written"))?;
-    home.write(&request_path, text.as_bytes())?;
-    home.write(&path, [before, config.to_toml()].concat().as_bytes())?;
+    make_folder(home.path()).map_err(|error| HomeError::Io { path: home.path().to_path_buf(), error })?;
+    let entrusted = home.make_node(slice::from_ref(&request_path), || {
+        home.create_keys(&keys)?;
+        JournalFile::begin(&home.journal(), ValidatorKey::of(&keys.validator))?;
+        let entrusted = keys::entrust(&home, &name, &org)?;
+        home.write(&request_path, text.as_bytes())?;
+        home.write(&path, [before, config.to_toml()].concat().as_bytes())?;
+        Ok::<_, Problem>(entrusted)
+    })?;
     screen.say(&format!("created {} and the keys of {}, which never leave this folder", path.display(), name));
     screen.say(&format!("it will listen for other nodes on {}; net.listen in that file says so", config.net.listen));
     screen.show(&request_path.display().to_string())?;
