@@ -126,12 +126,15 @@ pub fn write_into(folder: &Path, name: &str, bytes: &[u8]) -> Result<(), Problem
     fs::write(&part, bytes).and_then(|()| fs::rename(&part, &path)).map_err(|error| Problem::file(path, error))
 }
 
-/// Writes a new file that only its owner can read.
-pub fn write_own(path: &Path, bytes: &[u8]) -> Result<(), Problem> {
-    let written = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path);
-    written
-        .and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()))
-        .map_err(|error| Problem::file(path, error))
+/// Writes new files that only their owner can read: all or none, so that nothing is in the way of another attempt.
+pub fn write_own(files: &[(PathBuf, Vec<u8>)]) -> Result<(), Problem> {
+    let mut made = Vec::new();
+    let written = files.iter().try_for_each(|(path, bytes)| {
+        let new = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).inspect(|_| made.push(path));
+        new.and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()))
+            .map_err(|error| Problem::file(path, error))
+    });
+    written.inspect_err(|_| made.into_iter().for_each(|path| drop(fs::remove_file(path))))
 }
 
 #[cfg(test)]
@@ -190,6 +193,16 @@ mod tests {
             }
         };
         std::thread::scope(|scope| (0..4).for_each(|byte| drop(scope.spawn(move || write(byte)))));
+    }
+
+    #[test]
+    fn of_secrets_that_belong_together_all_are_written_or_none() {
+        let folder = tempfile::tempdir().unwrap();
+        let files = ["name", "email"].map(|name| (folder.path().join(name), b"new".to_vec()));
+        fs::write(&files[1].0, "earlier").unwrap();
+        assert!(matches!(write_own(&files), Err(Problem::FileExists { .. })));
+        assert!(!files[0].0.exists());
+        assert_eq!(fs::read(&files[1].0).unwrap(), b"earlier");
     }
 
     #[test]

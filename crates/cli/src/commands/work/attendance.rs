@@ -75,17 +75,13 @@ pub fn count(
 
     fs::create_dir_all(out).map_err(|error| Problem::file(out, error))?;
     let path = out.join(format!("{record_type}.toml"));
-    let proof = |one: &Listed| out.join(format!("{}.attendee", one.attendee.pid));
-    let mut files = listed.iter().map(proof).chain([out.join(LIST), path.clone()]);
-    if let Some(path) = files.find(|path| path.exists()) {
-        return Err(Problem::FileExists { path });
-    }
-    write_own(&out.join(LIST), list.to_csv()?.as_bytes())?;
+    let mut files = vec![(out.join(LIST), list.to_csv()?.into_bytes())];
     for one in &listed {
-        write_own(&proof(one), &one.to_line()?)?;
+        files.push((out.join(format!("{}.attendee", one.attendee.pid)), one.to_line()?));
     }
     // The last one: a form without the list that it seals could never be proven.
-    write_own(&path, form.as_bytes())?;
+    files.push((path.clone(), form.clone().into_bytes()));
+    write_own(&files)?;
     screen.show(&form)?;
     screen.json(&json!({ "form": path.display().to_string(), "root": root.to_string(), "counts": counts }))?;
     screen.say(

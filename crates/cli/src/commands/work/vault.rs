@@ -142,18 +142,20 @@ fn draw(
         Some(pid) => parse::<Pid>("--for-participant", pid)?,
         None => plenary_input::random::pid()?,
     };
-    let mut commitments = serde_json::Map::new();
+    let (mut commitments, mut disclosures) = (serde_json::Map::new(), Vec::new());
     let mut shown = format!("pid = \"{pid}\"\n\n[commitments]\n");
     for (word, value) in identity {
         let field = IdentityField::parse(&word).ok_or_else(|| {
             Problem::usage(format!("{word} is no field of an identity"), "use name, title, email and affiliation")
         })?;
         let disclosure = commit(session.group()?, &pid, field, value)?;
-        let path = write_disclosure(out, &disclosure)?;
-        screen.say(&format!("written    {}", path.display()));
         let commitment = disclosure.commitment().to_string();
         shown.push_str(&format!("{word} = \"{commitment}\"\n"));
         commitments.insert(word, commitment.into());
+        disclosures.push(disclosure);
+    }
+    for path in write_disclosures(out, &disclosures)? {
+        screen.say(&format!("written    {}", path.display()));
     }
     screen.show(&shown)?;
     screen.json(&json!({ "pid": pid.to_string(), "commitments": commitments }))?;
@@ -168,12 +170,16 @@ pub fn random<const N: usize>() -> Result<[u8; N], Problem> {
     Ok(bytes)
 }
 
-/// Writes a disclosure that only its owner can read; nothing is replaced.
-fn write_disclosure(folder: &Path, disclosure: &Disclosure) -> Result<PathBuf, Problem> {
-    let path = folder.join(format!("{}.{}.disclosure", disclosure.pid(), disclosure.field()));
+/// Writes disclosures that only their owner can read; nothing is replaced.
+fn write_disclosures(folder: &Path, disclosures: &[Disclosure]) -> Result<Vec<PathBuf>, Problem> {
+    let mut files = Vec::new();
+    for disclosure in disclosures {
+        let path = folder.join(format!("{}.{}.disclosure", disclosure.pid(), disclosure.field()));
+        files.push((path, disclosure.to_line().map_err(VaultError::Commitment)?));
+    }
     files::make_folder(folder)?;
-    write_own(&path, &disclosure.to_line().map_err(VaultError::Commitment)?)?;
-    Ok(path)
+    write_own(&files)?;
+    Ok(files.into_iter().map(|(path, _)| path).collect())
 }
 
 fn read_disclosure(path: &Path) -> Result<Disclosure, Problem> {
@@ -276,8 +282,7 @@ fn disclose(
     let fields =
         fields.ok_or_else(|| Problem::usage("--field names no field", "use name, title, email or affiliation"))?;
     let mut paths = Vec::new();
-    for disclosure in vault.disclose(&known.person(), &fields)? {
-        let path = write_disclosure(out, &disclosure)?;
+    for path in write_disclosures(out, &vault.disclose(&known.person(), &fields)?)? {
         screen.show(&format!("written    {}\n", path.display()))?;
         paths.push(path.display().to_string());
     }
