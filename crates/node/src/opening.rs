@@ -236,7 +236,7 @@ pub(crate) fn read_journal(
             return Ok(Err(Unusable::Ahead(Lead::Height(journal))));
         }
         Err(JournalFileError::Lost { loss, .. }) => return Ok(Err(Unusable::Lost(loss))),
-        Err(error @ JournalFileError::Io { .. }) => return Err(error.into()),
+        Err(error @ (JournalFileError::Io { .. } | JournalFileError::Unwritten { .. })) => return Err(error.into()),
     };
     // A key without a seat at the last block has not cosigned that block, and so cannot have forgotten it.
     let has_signed = schedule.at(head.height).seat(&key).is_some();

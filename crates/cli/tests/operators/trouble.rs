@@ -36,9 +36,16 @@ fn a_validator_without_its_journal_follows_and_says_why() {
     fs::OpenOptions::new().write(true).open(&journal).unwrap().write_all_at(&[0xff; 64], 0).unwrap();
     machine.restart("operator-a");
     machine.wait_for("operator-a", "its journal cannot be used (the signer's guard is damaged or missing)");
+    machine.must("testnet stop operator-a");
+    let (home, node) = (machine.node("operator-a").display().to_string(), machine.url("secretariat"));
+    for line in [format!("verify home {home}"), format!("validators prepare --home {home} --out k.toml --node {node}")]
+    {
+        let said = machine.fails(&line, 4);
+        assert!(said.contains("guard is damaged") && said.contains("prepare --new-key"), "{line}: {said}");
+    }
 
     fs::write(&journal, &sound).unwrap();
-    machine.restart("operator-a");
+    machine.must("testnet start operator-a");
     machine.wait_for("operator-a", "READY   operator-a");
 }
 

@@ -44,12 +44,20 @@ pub enum JournalFileError {
         error: io::Error,
     },
     /// Without it this validator could contradict what it has signed.
-    #[error("the journal {path}: {loss}", path = path.display())]
+    #[error("the journal {path}: {loss}\n  do: put no old journal back; plenary validators prepare --new-key makes a new key with a journal, and before a node has joined a ledger, plenary init in another folder does", path = path.display())]
     Lost {
         /// The file.
         path: PathBuf,
         /// What is wrong.
         loss: Loss,
+    },
+    /// The journal is sound, and something does not go into it.
+    #[error("the journal {path}: {error}", path = path.display())]
+    Unwritten {
+        /// The file.
+        path: PathBuf,
+        /// Why not.
+        error: JournalError,
     },
 }
 
@@ -128,7 +136,7 @@ impl JournalFile {
     /// Makes the journal of a new validator; an existing file stays as it is.
     pub fn create(path: &Path, ledger: Digest, validator: ValidatorKey) -> Result<(), JournalFileError> {
         let io = |error| JournalFileError::Io { path: path.to_path_buf(), error };
-        let head = journal::blank(Owner { ledger, validator }).map_err(|error| lost(path, error))?;
+        let head = journal::blank(Owner { ledger, validator }).map_err(|error| unwritten(path, error))?;
         let file = OpenOptions::new().write(true).create_new(true).open(path).map_err(io)?;
         let write = || {
             fill(&file, 0, FILE_BYTES)?;
@@ -209,7 +217,7 @@ impl JournalFile {
             }
             written => written,
         };
-        self.write(&write.map_err(|error| lost(&self.path, error))?)?;
+        self.write(&write.map_err(|error| unwritten(&self.path, error))?)?;
         self.unsynced = true;
         Ok(())
     }
@@ -237,7 +245,7 @@ impl JournalFile {
             }
             note => note,
         };
-        let note = note.map_err(|error| lost(&self.path, error))?;
+        let note = note.map_err(|error| unwritten(&self.path, error))?;
         self.write(&note)
     }
 
@@ -254,7 +262,7 @@ impl JournalFile {
         }
         // One of the guard's two slots must be whole on the disk while the other is written.
         self.sync_guard()?;
-        let write = self.writer.cosigned(head).map_err(|error| lost(&self.path, error))?;
+        let write = self.writer.cosigned(head).map_err(|error| unwritten(&self.path, error))?;
         self.write(&write)?;
         (self.noted, self.unsynced_guard) = (Some(head), true);
         Ok(())
@@ -306,6 +314,10 @@ fn fill(file: &File, from: u64, to: u64) -> io::Result<()> {
         offset = offset.saturating_add(1_048_576);
     }
     file.sync_all()
+}
+
+fn unwritten(path: &Path, error: JournalError) -> JournalFileError {
+    JournalFileError::Unwritten { path: path.to_path_buf(), error }
 }
 
 fn lost(path: &Path, loss: impl Into<Loss>) -> JournalFileError {

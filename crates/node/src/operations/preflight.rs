@@ -63,7 +63,7 @@ fn look(home: &Home, settings: &Settings, told: Listener<'_>) -> Result<Outlook,
             }
             Err(JournalFileError::Lost { loss, .. }) if is_founder => Ok(Outlook::Follows(loss)),
             Err(JournalFileError::Lost { .. }) | Ok(_) => Ok(Outlook::Well),
-            Err(error @ JournalFileError::Io { .. }) => Err(error.into()),
+            Err(error @ (JournalFileError::Io { .. } | JournalFileError::Unwritten { .. })) => Err(error.into()),
         };
     }
     let store = opened.open_store(&mut quietly)?;
