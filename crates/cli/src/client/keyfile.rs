@@ -23,7 +23,7 @@ use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
 use crate::{
-    files::read_within,
+    files::{read_within, replace},
     problem::{KeyProblem, Problem},
 };
 
@@ -62,7 +62,9 @@ impl KeyFile {
             written => written?,
         }
         let opened = Self::open(path)?;
-        write_public(path, &opened.public)?;
+        let written = replace(&path.with_added_extension("pub"), format!("{}\n", opened.public).as_bytes());
+        // Nobody knows of the key yet, and it would be in the way of the next attempt.
+        written.inspect_err(|_| drop(fs::remove_file(path)))?;
         Ok(opened)
     }
 
@@ -200,11 +202,6 @@ pub fn read_public(path: &Path) -> Result<MemberKey, Problem> {
     openssh::read_public(&read_text(path)?).ok_or_else(|| KeyProblem::Form { path: path.to_path_buf() }.into())
 }
 
-fn write_public(path: &Path, key: &MemberKey) -> Result<(), Problem> {
-    let path = path.with_added_extension("pub");
-    fs::write(&path, format!("{key}\n")).map_err(|error| Problem::file(path, error))
-}
-
 fn create_folder(path: &Path) -> Result<(), Problem> {
     let Some(folder) = path.parent().filter(|folder| !folder.as_os_str().is_empty() && !folder.exists()) else {
         return Ok(());
@@ -289,6 +286,16 @@ mod tests {
         assert_eq!(public.split_whitespace().count(), 2);
         assert!(matches!(KeyFile::create(&path), Err(Problem::Key(KeyProblem::Exists { .. }))));
         assert!(matches!(KeyFile::create_protected(&path), Err(Problem::Key(KeyProblem::Exists { .. }))));
+    }
+
+    #[test]
+    fn a_new_key_comes_with_its_public_half_or_not_at_all() {
+        let folder = tempfile::tempdir().unwrap();
+        let (path, public) = (folder.path().join("key"), folder.path().join("key.pub"));
+        fs::create_dir(&public).unwrap();
+        assert!(KeyFile::create(&path).is_err());
+        fs::remove_dir(&public).unwrap();
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0);
     }
 
     #[test]
