@@ -10,7 +10,7 @@ mod ownership;
 use std::{
     collections::BTreeMap,
     fs::{self, File, OpenOptions, TryLockError},
-    io,
+    io, iter,
     os::unix::fs::FileExt as _,
     path::{Path, PathBuf},
 };
@@ -274,6 +274,24 @@ impl Home {
         Ok(free)
     }
 
+    /// Gives a stopped node another key for blocks, which has no journal yet; where the old key is then, if there was one.
+    ///
+    /// What was put aside before stays: it may be the key that has the seat.
+    pub fn replace_validator(&self, new: &SigningKey) -> Result<Option<PathBuf>, HomeError> {
+        let _alone = self.lock()?;
+        self.check_replaceable("validator")?;
+        let (key, journal) = (self.key("validator"), self.journal());
+        let mut endings = iter::once("old".to_owned()).chain((2_u32..).map(|number| format!("old-{number}")));
+        let is_free = |ending: &String| [&key, &journal].iter().all(|path| !path.with_extension(ending).exists());
+        let ending = endings.find(is_free).unwrap_or_default();
+        let old_key = key.exists().then(|| key.with_extension(&ending));
+        for path in [&key, &journal].into_iter().filter(|path| path.exists()) {
+            self.rename(path, &path.with_extension(&ending))?;
+        }
+        keyfile::create(&key, new)?;
+        Ok(old_key)
+    }
+
     /// Removes a folder of the home and all that is in it.
     pub(crate) fn remove_folder(&self, path: &Path) -> Result<(), HomeError> {
         fs::remove_dir_all(path).map_err(|error| HomeError::Io { path: path.to_path_buf(), error })
@@ -313,6 +331,23 @@ mod tests {
         let _inherited = held.0.try_clone().unwrap();
         drop(held);
         assert!(home.lock().is_ok());
+    }
+
+    #[test]
+    fn every_key_for_blocks_is_kept_with_its_journal() {
+        let folder = tempfile::tempdir().unwrap();
+        let home = Home::new(folder.path());
+        make_folder(&folder.path().join("keys")).unwrap();
+        let key = |number| SigningKey::from_bytes(&[number; 32]);
+        for (number, old) in [(1, None), (2, Some("validator.old")), (3, Some("validator.old-2"))] {
+            assert_eq!(home.replace_validator(&key(number)).unwrap(), old.map(|name| home.key(name)));
+            assert!(!home.journal().exists());
+            fs::write(home.journal(), [number]).unwrap();
+        }
+        for (number, ending) in [(1, "old"), (2, "old-2"), (3, "")] {
+            assert_eq!(keyfile::read(&home.key("validator").with_extension(ending)).unwrap(), key(number));
+            assert_eq!(fs::read(home.journal().with_extension(ending)).unwrap(), [number]);
+        }
     }
 
     #[test]

@@ -5,7 +5,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs,
     path::Path,
 };
 
@@ -14,7 +13,7 @@ use plenary_core::{
     Witness, policy::quorum_of,
 };
 use plenary_node::{
-    home::{Home, journal::JournalFile, keyfile},
+    home::{Home, journal::JournalFile},
     peer_name,
 };
 use plenary_procedure::{
@@ -230,8 +229,8 @@ fn prepare(
         Some(org) => parse("--org", org)?,
         None => owner(&register, &name)?,
     };
-    if is_new {
-        replace_key(home)?;
+    if is_new && let Some(old) = home.replace_validator(&keys::new_key()?)? {
+        screen.say(&format!("the earlier key for blocks is kept as {}", old.display()));
     }
     make_journal(home, &register, ValidatorKey::of(&home.keys()?.validator))?;
     let about = (&register.ledger, register.genesis.origin.as_str());
@@ -247,19 +246,6 @@ fn owner(register: &Register, name: &Name) -> Result<Name, Problem> {
     seat.or_else(prepared)
         .map(|organization| organization.0.clone())
         .ok_or_else(|| Problem::usage(format!("the ledger knows no validator {name}"), "name who runs it with --org"))
-}
-
-/// Puts a new key for blocks in place of one whose journal is lost; the old files are kept aside.
-fn replace_key(home: &Home) -> Result<(), Problem> {
-    let _alone = home.lock()?;
-    home.check_replaceable("validator")?;
-    let aside = |path: &Path| {
-        let old = path.with_extension("old");
-        if path.exists() { fs::rename(path, &old).map_err(|error| Problem::file(&old, error)) } else { Ok(()) }
-    };
-    aside(&home.key("validator"))?;
-    aside(&home.journal())?;
-    Ok(keyfile::create(&home.key("validator"), &keys::new_key()?)?)
 }
 
 /// Makes a journal if there is none. Only a key that never had a seat may begin with an empty one: it has signed
