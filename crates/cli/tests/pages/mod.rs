@@ -14,7 +14,7 @@ mod work;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs,
+    fs, iter,
     process::Command,
 };
 
@@ -126,21 +126,29 @@ fn the_pages_work_in_a_browser() {
 
 /// Follows the links from the first page on to where somebody wants to go, and gives what stands at each address.
 fn walk(demo: &Demo, mut wants: impl FnMut(&str) -> bool) -> BTreeMap<String, Markup> {
+    /// Starting curl takes longer than a page does.
+    const AT_ONCE: usize = 100;
+    const END: &str = " <end of an answer> ";
     // The verifier in one file is no page of the site.
     let mut walk = Walk::begin(&["/verify/offline.html".to_owned()]);
-    while let Some(path) = walk.step() {
-        if !wants(&path) {
-            continue;
+    loop {
+        let paths: Vec<String> = iter::from_fn(|| walk.step()).filter(|path| wants(path)).take(AT_ONCE).collect();
+        if paths.is_empty() {
+            return walk.end();
         }
         let mut curl = Command::new("curl");
-        curl.args(["-sSL", "-w", "\n%{http_code} %{content_type}"]).arg(format!("{}{path}", demo.url));
-        let answer = text(&curl.output().unwrap());
-        let (body, told) = answer.rsplit_once('\n').unwrap();
-        let (status, media_type) = told.trim().split_once(' ').unwrap();
-        assert_eq!(status, "200", "{path}: {body}");
-        walk.arrive(&path, media_type, body);
+        curl.args(["-sSL", "-w", &format!("\n%{{http_code}} %{{content_type}}{END}")]);
+        let got = curl.args(paths.iter().map(|path| format!("{}{path}", demo.url))).output().unwrap();
+        let answers = String::from_utf8_lossy(&got.stdout);
+        let answers: Vec<&str> = answers.split_terminator(END).collect();
+        assert!(got.stderr.is_empty() && answers.len() == paths.len(), "{paths:?}: {}", text(&got));
+        for (path, answer) in paths.iter().zip(answers) {
+            let (body, told) = answer.rsplit_once('\n').unwrap();
+            let (status, media_type) = told.trim().split_once(' ').unwrap();
+            assert_eq!(status, "200", "{path}: {body}");
+            walk.arrive(path, media_type, body);
+        }
     }
-    walk.end()
 }
 
 /// The first page of each kind, and those with most on them: all are too many for every run, and are looked at if
