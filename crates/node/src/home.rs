@@ -280,13 +280,15 @@ impl Home {
     pub fn replace_validator(&self, new: &SigningKey) -> Result<Option<PathBuf>, HomeError> {
         let _alone = self.lock()?;
         self.check_replaceable("validator")?;
-        let (key, journal) = (self.key("validator"), self.journal());
+        let key = self.key("validator");
+        // Left in its place, a silenced journal would be taken for the new key's.
+        let files = [key.clone(), self.journal(), journal::silenced(&self.journal())];
         let mut endings = iter::once("old".to_owned()).chain((2_u32..).map(|number| format!("old-{number}")));
-        let is_free = |ending: &String| [&key, &journal].iter().all(|path| !path.with_extension(ending).exists());
+        let is_free = |ending: &String| files.iter().all(|path| !path.with_added_extension(ending).exists());
         let ending = endings.find(is_free).unwrap_or_default();
-        let old_key = key.exists().then(|| key.with_extension(&ending));
-        for path in [&key, &journal].into_iter().filter(|path| path.exists()) {
-            self.rename(path, &path.with_extension(&ending))?;
+        let old_key = key.exists().then(|| key.with_added_extension(&ending));
+        for path in files.iter().filter(|path| path.exists()) {
+            self.rename(path, &path.with_added_extension(&ending))?;
         }
         keyfile::create(&key, new)?;
         Ok(old_key)
@@ -348,6 +350,10 @@ mod tests {
             assert_eq!(keyfile::read(&home.key("validator").with_extension(ending)).unwrap(), key(number));
             assert_eq!(fs::read(home.journal().with_extension(ending)).unwrap(), [number]);
         }
+        fs::rename(home.journal(), journal::silenced(&home.journal())).unwrap();
+        home.replace_validator(&key(4)).unwrap();
+        assert!(!journal::silenced(&home.journal()).exists());
+        assert_eq!(fs::read(folder.path().join("journal.silenced.old-3")).unwrap(), [3]);
     }
 
     #[test]

@@ -13,7 +13,10 @@ use tracing::{error, info};
 
 use crate::{
     error::NodeError,
-    home::{Home, journal::JournalFile},
+    home::{
+        Home,
+        journal::{JournalFile, silenced},
+    },
     shared::Shared,
     validators::{EpochValidators, Schedule},
 };
@@ -133,7 +136,7 @@ impl Signer {
     /// Signs nothing any more, also after the next start: then the journal is lost.
     pub(crate) fn silence(&mut self) -> Result<(), NodeError> {
         if self.journal.take().is_some() {
-            self.home.rename(&self.home.journal(), &self.home.journal().with_extension("silenced"))?;
+            self.home.rename(&self.home.journal(), &silenced(&self.home.journal()))?;
         }
         self.keys = None;
         Ok(())

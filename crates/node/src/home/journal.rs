@@ -181,8 +181,7 @@ impl JournalFile {
         let file = match opened {
             Ok(file) => file,
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                let is_silenced = path.with_extension("silenced").exists();
-                return Err(lost(path, if is_silenced { Loss::Silenced } else { Loss::Missing }));
+                return Err(lost(path, if silenced(path).exists() { Loss::Silenced } else { Loss::Missing }));
             }
             Err(error) => return Err(io(error)),
         };
@@ -314,6 +313,11 @@ fn fill(file: &File, from: u64, to: u64) -> io::Result<()> {
         offset = offset.saturating_add(1_048_576);
     }
     file.sync_all()
+}
+
+/// Where a journal is put when its key has signed elsewhere.
+pub(crate) fn silenced(journal: &Path) -> PathBuf {
+    journal.with_extension("silenced")
 }
 
 fn unwritten(path: &Path, error: JournalError) -> JournalFileError {
