@@ -238,6 +238,22 @@ fn another_versions_history_is_not_gone_on_with() {
     assert!(text(&refused).contains("do: plenary testnet reset --home"), "{}", text(&refused));
 }
 
+#[test]
+fn an_interrupted_replay_leaves_no_node_running_and_goes_on() {
+    let _alone = alone();
+    let folder = tempfile::tempdir().unwrap();
+    let home = folder.path();
+    let mut child = plenary(home).arg("demo").stderr(Stdio::piped()).spawn().unwrap();
+    let mut said = BufReader::new(child.stderr.take().unwrap());
+    assert!(said.by_ref().lines().any(|line| line.unwrap().starts_with("  replaying ")));
+    let (code, said) = Demo { child, said, lines: Vec::new(), url: String::new(), ledger: String::new() }.interrupt();
+    let listed = text(&plenary(home).args(["testnet", "list"]).output().unwrap());
+    plenary(home).args(["testnet", "down"]).output().unwrap();
+    assert_eq!((code, listed.matches("  stopped  ").count()), (Some(0), 4), "{said}{listed}");
+    let again = plenary(home).args(["demo", "--exit"]).output().unwrap();
+    assert!(again.status.success() && text(&again).contains("all records"), "{}", text(&again));
+}
+
 /// A second run finds everything where it was, though not its ports.
 fn goes_on(demo: Demo, home: &Path) {
     let (ledger, url) = (demo.ledger.clone(), demo.url.clone());

@@ -1,6 +1,6 @@
 //! `plenary demo`: four validators on this machine, and FG DLT's records played to them.
 
-use std::{collections::BTreeMap, fs, io, path::Path, time::Duration};
+use std::{collections::BTreeMap, fs, future, io, path::Path, time::Duration};
 
 use plenary_core::{Clock, Demand, Digest, Genesis, MemberKey, Moment, Name, Record, RecordFile, Signer, Subject};
 use plenary_node::config;
@@ -95,21 +95,18 @@ async fn play_and_wait(
 ) -> Result<Exit, Problem> {
     // Signals are caught before any node is started, so that none is left running.
     let stop = start::stop_signal()?;
-    tokio::pin!(stop);
     let played = async {
         testnet::start_all(network, screen).await?;
         screen.say(&format!("  validators  {}   {} up", network.names().join("  "), network.names().len()));
         play(network, history, screen).await?;
         send_documents(network, history).await?;
-        tell(network, screen).await
+        tell(network, screen).await?;
+        if args.exit { Ok(()) } else { future::pending().await }
     };
     let result = tokio::select! {
         result = played => result,
-        () = &mut stop => Ok(()),
+        () = stop => Ok(()),
     };
-    if result.is_ok() && !args.exit {
-        stop.await;
-    }
     network.stop(network.names()).await?;
     screen.say("all validators have stopped; plenary demo goes on where it was");
     result.map(|()| Exit::Done)
