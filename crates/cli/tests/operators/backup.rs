@@ -1,6 +1,6 @@
 //! A backup is made while the node runs, checked, and made a node of that can contradict nobody.
 
-use std::{fs, os::unix::fs::symlink, path::Path, process::Command};
+use std::{ffi::OsString, fs, ops::ControlFlow, os::unix::fs::symlink, path::Path, process::Command, thread};
 
 use plenary_node::{
     home::{Home, Keys},
@@ -18,6 +18,13 @@ const STEP: usize = 61;
 /// Up to where two files are the same.
 fn common(one: &[u8], other: &[u8]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
+}
+
+/// What is in a folder.
+fn names(folder: &Path) -> Vec<OsString> {
+    let mut names: Vec<_> = fs::read_dir(folder).unwrap().map(|it| it.unwrap().file_name()).collect();
+    names.sort();
+    names
 }
 
 /// The public halves of all keys in a home.
@@ -48,9 +55,7 @@ fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
     machine.must(&typed("node"));
     let verified = machine.must(&typed("node")).said();
     assert!(verified.contains("VERIFIED") && verified.contains("block      2"), "{verified}");
-    let mut files: Vec<_> = fs::read_dir(machine.path("backup")).unwrap().map(|it| it.unwrap().file_name()).collect();
-    files.sort();
-    assert_eq!(files, ["genesis", "ledger", "node.toml"]);
+    assert_eq!(names(&machine.path("backup")), ["genesis", "ledger", "node.toml"]);
     assert!(machine.fails("backup create backup --home node", 7).contains("is there already"));
 
     // The node is lost after more was recorded, and what is restored takes its place.
@@ -99,8 +104,7 @@ fn what_is_damaged_or_in_the_way_is_not_restored() {
         assert!(found.is_err(), "{found:?}, though it differs from byte {} on", common(bytes, &ledger));
     }
     assert!(machine.fails("backup restore backup --home restored", 10).contains("do: use another backup"));
-    let left: Vec<_> = fs::read_dir(machine.path("restored")).unwrap().map(|it| it.unwrap().file_name()).collect();
-    assert_eq!(left, ["lock"]);
+    assert_eq!(names(&machine.path("restored")), ["lock"]);
     fs::write(&path, &ledger).unwrap();
 
     // With an old key and without its journal a node could contradict itself.
@@ -119,4 +123,44 @@ fn what_is_damaged_or_in_the_way_is_not_restored() {
         assert!(said.contains(&format!("{lacks} is missing\n  do: name the folder")), "{said}");
     }
     machine.must("backup restore backup --home restored");
+}
+
+#[test]
+fn a_backup_has_its_name_once_it_is_whole() {
+    let machine = Machine::new();
+    let (home, shelf) = (Home::new(machine.path("node")), machine.path("shelf"));
+    home.write(&home.genesis(), b"a line\n").unwrap();
+    fs::create_dir(&shelf).unwrap();
+    // A pipe in place of the settings holds the backup up midway.
+    let settings = home.path().join("node.toml");
+    assert!(Command::new("mkfifo").arg(&settings).status().unwrap().success());
+    thread::scope(|scope| {
+        let making = scope.spawn(|| Backup::at(shelf.join("monday")).create(&home, &mut |_| ControlFlow::Continue(())));
+        let pipe = fs::OpenOptions::new().write(true).open(&settings).unwrap();
+        let midway = names(&shelf);
+        drop(pipe);
+        assert_eq!(Path::new(&midway[0]).extension(), Some("partial".as_ref()), "{midway:?}");
+        assert!(making.join().unwrap().is_err(), "the home has no ledger");
+    });
+    assert_eq!(names(&shelf), [""; 0]);
+}
+
+#[test]
+fn a_backup_is_checked_by_several_at_once_and_where_nothing_can_be_added_to_it() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 1");
+    machine.register("one", "");
+    machine.must(&format!("backup create backup/ --home {}", machine.node("secretariat").display()));
+    let (folder, scratch) = (machine.path("backup"), machine.path("backup/check.partial"));
+    fs::create_dir_all(folder.join("check/by-hand")).unwrap();
+    fs::create_dir_all(scratch.join("interrupted")).unwrap();
+    let mut meanwhile = Vec::new();
+    let verified = Backup::at(&folder).verify(&mut |_| {
+        meanwhile.push((machine.type_in("backup verify backup").said().contains("VERIFIED"), scratch.exists()));
+    });
+    assert_eq!((verified.unwrap().height.as_u64(), meanwhile), (1, vec![(true, true)]));
+    assert_eq!(names(&folder), ["check", "genesis", "ledger", "node.toml"]);
+    // Permissions would not keep root from making its folder.
+    fs::write(&scratch, "").unwrap();
+    machine.must("backup verify backup");
 }

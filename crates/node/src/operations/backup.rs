@@ -15,6 +15,7 @@
 //! empty one comes the text of the last checkpoint, empty if there is none.
 
 use std::{
+    env,
     fs::{self, File, OpenOptions},
     io::{self, BufReader, BufWriter, Read, Write},
     os::unix::{fs::OpenOptionsExt as _, net::UnixStream},
@@ -26,6 +27,7 @@ use plenary_consensus::CommitCertificate;
 use plenary_core::{Block, Digest, Genesis, Height, Name, TreeHead, ValidatorKey};
 use plenary_procedure::execute::{Base as _, Ledger};
 use plenary_store::Store;
+use tempfile::{Builder, TempDir};
 use thiserror::Error;
 use tokio::sync::watch;
 
@@ -44,6 +46,9 @@ use crate::{
 
 /// The longest file of a backup beside the ledger, in bytes.
 const FILE_BYTES_MAX: u64 = 1 << 20;
+
+/// The folder in a backup into which its ledger is played for a check.
+const SCRATCH: &str = "check.partial";
 
 /// How often a node waits for a reader of its ledger that reads nothing at the moment.
 const READER_WAITS: u32 = 24;
@@ -162,14 +167,20 @@ impl Backup {
     ///
     /// A ledger that an earlier version has stored is first made anew, of which `told` hears.
     pub fn create(&self, home: &Home, told: Listener<'_>) -> Result<(), BackupError> {
+        self.make(|partial| partial.fill(home, told))
+    }
+
+    /// Has `fill` write a folder, which gets its name once it is whole: half a backup must not be taken for one.
+    fn make(&self, fill: impl FnOnce(&Self) -> Result<(), BackupError>) -> Result<(), BackupError> {
         absent(&self.0)?;
-        fs::create_dir(&self.0).map_err(io_of(&self.0))?;
-        let filled = self.fill(home, told);
-        if filled.is_err() {
-            // Half a backup must not be taken for one; the reason is what matters.
-            drop(fs::remove_dir_all(&self.0));
-        }
-        filled
+        let number = getrandom::u32().map_err(|error| io_of(&self.0)(error.into()))?;
+        let partial = Self(self.0.with_added_extension(format!("{number:08x}.partial")));
+        fs::create_dir(&partial.0).map_err(io_of(&self.0))?;
+        let name = || File::open(&partial.0)?.sync_all().and_then(|()| fs::rename(&partial.0, &self.0));
+        let made = fill(&partial).and_then(|()| absent(&self.0)).and_then(|()| name().map_err(io_of(&self.0)));
+        // The reason for the failure is what matters.
+        made.inspect_err(|_| drop(fs::remove_dir_all(&partial.0)))?;
+        sync_parent(&self.0).map_err(io_of(&self.0))
     }
 
     fn fill(&self, home: &Home, told: Listener<'_>) -> Result<(), BackupError> {
@@ -193,8 +204,7 @@ impl Backup {
         // A node that stopped meanwhile has sent a part.
         let mut reader = self.ledger()?;
         while reader.blocks()?.is_some() {}
-        reader.checkpoint()?;
-        sync_parent(&path).and_then(|()| sync_parent(&self.0)).map_err(io_of(&self.0))
+        reader.checkpoint().map(drop)
     }
 
     /// The genesis line.
@@ -222,10 +232,15 @@ impl Backup {
 
     /// Checks the ledger alone.
     pub fn verify_log(&self, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
-        let scratch = self.0.join("check");
-        let contents = self.replay(&scratch, told)?;
-        fs::remove_dir_all(&scratch).map_err(io_of(&scratch))?;
-        Ok(contents)
+        // The backup's disk is likelier than any other to have room, but it may be read-only, or in use for this.
+        let alone = File::open(&self.0).ok().filter(|folder| folder.try_lock().is_ok());
+        let within = alone.as_ref().and_then(|_| {
+            // What a check has left that was interrupted.
+            drop(fs::remove_dir_all(self.0.join(SCRATCH)));
+            Builder::new().prefix(SCRATCH).rand_bytes(0).tempdir_in(&self.0).ok()
+        });
+        let scratch = within.map_or_else(|| TempDir::with_prefix("plenary-"), Ok).map_err(io_of(&env::temp_dir()))?;
+        self.replay(scratch.path(), told)
     }
 
     /// Makes a home out of the backup, with new keys; `told` hears of each block.
@@ -267,26 +282,18 @@ impl Backup {
 
     fn replay_to(&self, home: &Home, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
         let partial = home.data().with_extension("partial");
-        let contents = self.replay(&partial, told)?;
+        // What a restore has left that was interrupted.
+        if partial.exists() {
+            home.remove_folder(&partial)?;
+        }
+        let contents = self.replay(&partial, told).inspect_err(|_| drop(fs::remove_dir_all(&partial)))?;
         hand_over_all(&partial).map_err(io_of(&partial))?;
         home.rename(&partial, &home.data())?;
         Ok(contents)
     }
 
-    /// Plays the ledger again into a store in `folder`; what is there of an earlier attempt is removed, and
-    /// nothing stays of one that fails.
+    /// Plays the ledger again into a new store in `folder`.
     fn replay(&self, folder: &Path, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
-        if folder.exists() {
-            fs::remove_dir_all(folder).map_err(io_of(folder))?;
-        }
-        let contents = self.replay_into(folder, told);
-        if contents.is_err() {
-            drop(fs::remove_dir_all(folder));
-        }
-        contents
-    }
-
-    fn replay_into(&self, folder: &Path, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
         let line = self.genesis()?;
         let path = self.0.join("genesis");
         let ledger = Ledger::found(&line).map_err(|error| NodeError::Genesis { path, error })?;
@@ -320,20 +327,13 @@ impl Backup {
         line: &[u8],
         write: impl FnOnce(&mut dyn Write) -> Result<(), WriteError>,
     ) -> Result<(), BackupError> {
-        absent(&self.0)?;
-        fs::create_dir(&self.0).map_err(io_of(&self.0))?;
-        let path = self.0.join("ledger");
-        let fill = || {
-            self.write("genesis", line)?;
+        self.make(|partial| {
+            partial.write("genesis", line)?;
+            let path = partial.0.join("ledger");
             let mut file = new_file(&path)?;
             write(&mut BufWriter::new(&mut file)).map_err(|error| error.of(&path))?;
-            file.sync_all().and_then(|()| sync_parent(&path)).map_err(io_of(&path))
-        };
-        let filled = fill();
-        if filled.is_err() {
-            drop(fs::remove_dir_all(&self.0));
-        }
-        filled
+            file.sync_all().map_err(io_of(&path))
+        })
     }
 
     fn write(&self, name: &str, bytes: &[u8]) -> Result<(), BackupError> {
