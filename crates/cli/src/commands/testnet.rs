@@ -149,7 +149,11 @@ async fn await_up(network: &Testnet, names: &[String], is_up: impl Fn(&NodeStatu
             if answers(answer) {
                 break;
             }
-            if network.process(name) == Process::Stopped || LIVE_WITHIN < since.elapsed() {
+            // This one may be waiting for another, which has ended.
+            if let Some(ended) = names.iter().find(|name| network.process(name) == Process::Stopped) {
+                return Err(network.ended(ended));
+            }
+            if LIVE_WITHIN < since.elapsed() {
                 return Err(network.ended(name));
             }
             sleep(ASK_EVERY).await;
@@ -182,7 +186,7 @@ fn up(
     (machine, screen): (&Machine, &mut Screen<'_>),
 ) -> Result<Exit, Problem> {
     let is_new = !home.join("genesis").exists();
-    let network = if is_new { found(home, founding, machine)? } else { Testnet::open(home)? };
+    let network = if is_new { found(home, founding, is_bare, machine)? } else { Testnet::open(home)? };
     note_start(&network, machine, screen);
     // The nodes go on when this process ends.
     let runtime = runtime()?;
@@ -191,10 +195,24 @@ fn up(
         runtime.block_on(edition::activate(&network))?;
         screen.say(&format!("the operators have put edition {} of the rules in force", Edition::NEWEST.number()));
     }
+    // To go on with it could take days, since an edition's notice is as long as the ledger is old.
+    if runtime.block_on(edition::is_cut_short(&network))? {
+        screen.warn(&[format!(
+            "its first start ended before edition {} of the rules was put in force\n  \
+             do: plenary testnet reset --home {}, and begin anew",
+            Edition::NEWEST.number(),
+            quoted(home)
+        )]);
+    }
     list(&network, screen)
 }
 
-fn found(home: &Path, (validators, demand): (u8, &DemandArgs), machine: &Machine) -> Result<Testnet, Problem> {
+fn found(
+    home: &Path,
+    (validators, demand): (u8, &DemandArgs),
+    is_bare: bool,
+    machine: &Machine,
+) -> Result<Testnet, Problem> {
     let founding = Founding {
         origin: "plenary.example/testnet",
         notice: "A network for trials on one machine.",
@@ -203,7 +221,7 @@ fn found(home: &Path, (validators, demand): (u8, &DemandArgs), machine: &Machine
         validators: &network::validators(validators),
         demand: demand::read(demand)?.unwrap_or_default(),
     };
-    Testnet::found(home, &founding)
+    Testnet::found_with(home, &founding, |network| if is_bare { Ok(()) } else { edition::intend(network) })
 }
 
 fn start(network: &Testnet, names: &[String], screen: &mut Screen<'_>) -> Result<Exit, Problem> {

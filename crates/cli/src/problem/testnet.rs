@@ -47,8 +47,8 @@ pub enum TestnetProblem {
         /// The folder.
         home: PathBuf,
     },
-    /// The folder holds the history that another version plays.
-    #[error("the demonstration in {home} was begun by a version of plenary that plays other records\n  do: plenary testnet reset --home {home} deletes it, or plenary demo --home FOLDER begins another", home = quoted(home))]
+    /// The folder holds a network with another history, or with none.
+    #[error("the network in {home} is none that plenary demo goes on with: testnet up has founded it, or another version\n  do: plenary testnet reset --home {home} deletes it, or plenary demo --home FOLDER begins another", home = quoted(home))]
     OtherHistory {
         /// The folder.
         home: PathBuf,
@@ -62,6 +62,16 @@ pub enum TestnetProblem {
         said: String,
         /// Its log.
         log: PathBuf,
+    },
+    /// A node runs, and does not become ready.
+    #[error("the node {name} runs, and is still not ready\n  its last words: {said}\n  do: plenary doctor --home {home}", home = quoted(home))]
+    Late {
+        /// The node.
+        name: String,
+        /// The last line of its log.
+        said: String,
+        /// Its home.
+        home: PathBuf,
     },
     /// A node does not stop.
     #[error("the node {name} does not stop\n  do: kill -KILL {pid}; it loses nothing that is final")]
@@ -105,7 +115,7 @@ impl TestnetProblem {
             Self::NoNetwork { .. } | Self::Playing { .. } | Self::OtherHistory { .. } | Self::PortTaken { .. } => {
                 Exit::Conflict
             }
-            Self::Ended { .. } | Self::StillRuns { .. } => Exit::NotReady,
+            Self::Ended { .. } | Self::Late { .. } | Self::StillRuns { .. } => Exit::NotReady,
             Self::NoPort(_) | Self::Founding(_) => Exit::Configuration,
             Self::Io { error, .. } => exits::of_io(error),
         }

@@ -7,6 +7,7 @@ use std::{
     process::{Command, Stdio},
 };
 
+use plenary_cli::commands::testnet::network::Testnet;
 use plenary_node::shell::quoted;
 use serde_json::Value;
 
@@ -132,15 +133,47 @@ fn a_founding_that_was_interrupted_begins_anew() {
 }
 
 #[test]
+fn a_demonstration_that_is_half_prepared_is_no_network() {
+    let machine = Machine::new();
+    let home = machine.network();
+    fs::create_dir_all(home.join("people/vault")).unwrap();
+    fs::write(home.join("founding"), "").unwrap();
+    assert!(machine.fails("demo --exit", 4).contains("people/vault"));
+    assert!(machine.fails("testnet list", 5).contains("there is no network"));
+    // What a later interruption would have left must not pass for the next network's.
+    fs::write(home.join("history"), format!("sha256:{}\n", "1".repeat(64))).unwrap();
+    machine.must("testnet up --bare --validators 1");
+    assert!(machine.fails("demo --exit", 7).contains("testnet up has founded it"));
+}
+
+#[test]
+fn a_first_start_that_ended_before_the_newest_edition_is_told() {
+    let machine = Machine::new();
+    let failed = machine.command("testnet up --validators 1").env("PLENARY_LOG", "a=b=c").output().unwrap();
+    assert_eq!(failed.status.code(), Some(9), "{failed:?}");
+    let told = machine.must("testnet up").talk;
+    assert!(told.contains("ended before edition 2") && told.contains("do: plenary testnet reset"), "{told}");
+    for founding in ["testnet up --validators 1", "testnet up --validators 1 --bare"] {
+        machine.must("testnet reset --yes");
+        assert!(!machine.network().exists());
+        for line in [founding, "testnet up"] {
+            assert!(!machine.must(line).talk.contains("ended before"), "{line}");
+        }
+    }
+}
+
+#[test]
 fn a_node_that_cannot_run_is_told_with_its_last_words() {
     let machine = Machine::new();
-    machine.must("testnet up --validators 1");
+    machine.must("testnet up --bare --validators 2");
+    let late = Testnet::open(&machine.network()).unwrap().ended("secretariat").to_string();
+    assert!(late.contains("secretariat runs, and is still not ready") && late.contains("do: plenary doctor"), "{late}");
     machine.must("testnet down");
-    let key = machine.node("secretariat").join("keys/validator");
+    let key = machine.node("operator-a").join("keys/validator");
     fs::set_permissions(&key, fs::Permissions::from_mode(0o644)).unwrap();
     let told = machine.fails("testnet up", 9);
-    assert!(told.contains("secretariat does not run") && told.contains("chmod 600"), "{told}");
-    let home = machine.node("secretariat");
+    assert!(told.contains("operator-a does not run") && told.contains("chmod 600"), "{told}");
+    let home = machine.node("operator-a");
     let told = machine.fails(&format!("start --home {}", home.display()), 4);
     assert!(told.contains("has mode 0644"), "{told}");
 }

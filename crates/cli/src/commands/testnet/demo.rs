@@ -35,6 +35,7 @@ use crate::{
         },
     },
     exit::Exit,
+    files::replace,
     problem::{Problem, TestnetProblem},
     screen::Screen,
     text::quoted,
@@ -49,6 +50,9 @@ const NOTICE: &str = "SYNTHETIC in part: FG DLT's public history, replayed with 
                       synthetic, beside real names too: notices, other days, the extension of the lifetime, the \
                       chair's succession, patents, why D3.2 ended. What is missing was not found and may have \
                       existed. Demo keys; its times prove nothing.";
+
+/// The file in the network's folder with the digest of its history.
+const DIGEST: &str = "history";
 
 /// How long a record's signatures last.
 const VALIDITY_MS: u64 = 7 * 24 * 60 * 60 * 1_000;
@@ -67,16 +71,11 @@ pub fn run(args: &DemoArgs, options: &Options, machine: &Machine, screen: &mut S
         env!("CARGO_PKG_VERSION"),
         home.display()
     ));
-    let is_new = !home.join("genesis").exists();
-    let network = if is_new { found(&home, screen)? } else { Testnet::open(&home)? };
+    let network = if home.join("genesis").exists() { Testnet::open(&home)? } else { found(&home, machine, screen)? };
     let _lock = network.lock()?;
     testnet::note_start(&network, machine, screen);
-    let member = |name: &str| network.person(name).map(|key| MemberKey::of(&key));
-    if is_new {
-        living::prepare(&network, machine.now())?;
-    }
-    let mut history = history::write(&Facts::read()?, &People(&member))?;
-    let history = if keep_digest(&home, &history, is_new)? {
+    let mut history = history_of(&network)?;
+    let history = if is_played_in(&home, &history)? {
         living::add(&network, &mut history)?;
         history
     } else {
@@ -144,7 +143,7 @@ async fn tell(network: &Testnet, screen: &mut Screen<'_>) -> Result<(), Problem>
     screen.json(&json!({ "ledger": ledger.to_string(), "url": url, "documents": documents.display().to_string() }))
 }
 
-fn found(home: &Path, screen: &mut Screen<'_>) -> Result<Testnet, Problem> {
+fn found(home: &Path, machine: &Machine, screen: &mut Screen<'_>) -> Result<Testnet, Problem> {
     screen.say("  founding    keys for 4 validators, and for the people who sign");
     let founding = Founding {
         origin: "plenary.example/fg-dlt-demo",
@@ -154,15 +153,23 @@ fn found(home: &Path, screen: &mut Screen<'_>) -> Result<Testnet, Problem> {
         validators: &VALIDATORS.map(str::to_owned),
         demand: Demand::default(),
     };
-    let network = Testnet::found(home, &founding)?;
-    // Its documents are synthetic, so that everybody may read them.
-    for name in network.names() {
-        let mut config = network.config(name)?;
-        config.documents.readers = Visibility::Public;
-        let node = network.node(name);
-        node.write(&node.path().join(config::FILE_NAME), config.to_toml().as_bytes())?;
-    }
-    Ok(network)
+    Testnet::found_with(home, &founding, |network| {
+        // Its documents are synthetic, so that everybody may read them.
+        for name in network.names() {
+            let mut config = network.config(name)?;
+            config.documents.readers = Visibility::Public;
+            let node = network.node(name);
+            node.write(&node.path().join(config::FILE_NAME), config.to_toml().as_bytes())?;
+        }
+        living::prepare(network, machine.now())?;
+        replace(&home.join(DIGEST), digest_of(&history_of(network)?).as_bytes())
+    })
+}
+
+/// FG DLT's history, as this network's people sign it.
+fn history_of(network: &Testnet) -> Result<History, Problem> {
+    let member = |name: &str| network.person(name).map(|key| MemberKey::of(&key));
+    history::write(&Facts::read()?, &People(&member))
 }
 
 /// Plays the history; what is in the ledger already stays as it is.
@@ -278,19 +285,20 @@ pub fn signed(
     record.sign(&keys).map_err(|_| Problem::Defect("a record of the demonstration is malformed"))
 }
 
-/// Writes down the digest of the history; whether the ledger holds this one, and not another version's.
-fn keep_digest(home: &Path, history: &History, is_new: bool) -> Result<bool, Problem> {
+/// The line that tells a history from another version's.
+fn digest_of(history: &History) -> String {
     let mut text = String::new();
     for PlannedRecord { at, record_type, signers, body, .. } in &history.records {
         text.push_str(&format!("{at} {record_type} {signers:?} {body}\n"));
     }
-    let digest = format!("{}\n", Digest::of(text.as_bytes()));
-    let path = home.join("history");
-    if is_new {
-        return fs::write(&path, digest).map(|()| true).map_err(|error| Problem::file(&path, error));
-    }
+    format!("{}\n", Digest::of(text.as_bytes()))
+}
+
+/// Whether the network in `home` was founded for this history, and not for another version's.
+fn is_played_in(home: &Path, history: &History) -> Result<bool, Problem> {
+    let path = home.join(DIGEST);
     match fs::read_to_string(&path) {
-        Ok(kept) if Digest::parse(kept.trim_end()).is_some() => Ok(kept == digest),
+        Ok(kept) if Digest::parse(kept.trim_end()).is_some() => Ok(kept == digest_of(history)),
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(Problem::file(&path, error)),
         Ok(_) | Err(_) => Err(TestnetProblem::OtherHistory { home: home.to_owned() }.into()),
     }

@@ -6,15 +6,20 @@ use plenary_core::{Genesis, MemberKey, Moment, Name, Record, Signer, policy::quo
 use plenary_node::clock;
 use plenary_procedure::{
     record::RecordType,
+    state::rules::Activations,
     validators::activation::earliest,
     values::{Edition, Text},
 };
-use plenary_rpc::{answer::SubmissionState, client::Client};
+use plenary_rpc::{
+    answer::SubmissionState,
+    client::{Client, ClientError, Part},
+};
 use serde_json::{Value, json};
 use tokio::time::{sleep, timeout};
 
 use crate::{
-    commands::testnet::{ASK_EVERY, SETTLED_WITHIN, network::Testnet},
+    commands::testnet::{ASK_EVERY, SETTLED_WITHIN, folder, network::Testnet},
+    files::replace,
     problem::Problem,
 };
 
@@ -27,12 +32,38 @@ const VALIDITY_MS: u64 = 60 * 60 * 1_000;
 /// How long the activation is thought to take until it is final, in milliseconds, try after try.
 const ALLOWED_MS: [u64; 4] = [500, 2_000, 8_000, 32_000];
 
+/// Notes in the network's folder that its operators are to put the newest edition in force.
+pub fn intend(network: &Testnet) -> Result<(), Problem> {
+    replace(&network.home().join(folder::ACTIVATING), b"")
+}
+
+/// Whether they were to, and have not; the note is taken away once they have, by hand as well.
+pub async fn is_cut_short(network: &Testnet) -> Result<bool, Problem> {
+    let note = network.home().join(folder::ACTIVATING);
+    if !note.exists() {
+        return Ok(false);
+    }
+    let all = Part { limit: None, cursor: None };
+    let chain = match client(network)?.records(Activations::subject().as_ref(), &all).await {
+        Ok(chain) => chain.items,
+        Err(ClientError::Refused { data, .. }) if data.reason == "no_such_subject" => Vec::new(),
+        // A node that answers members alone does not tell.
+        Err(_) => return Ok(false),
+    };
+    let is_done = chain.iter().any(|line| line.record_type == RecordType::RULES_ACTIVATE.as_str());
+    if is_done { folder::remove(&note).map(|()| false) } else { Ok(true) }
+}
+
+fn client(network: &Testnet) -> Result<Client, Problem> {
+    let first = network.names().first().ok_or(Problem::Defect("a network has no nodes"))?;
+    Ok(Client::new(&network.url(first)?)?)
+}
+
 /// Registers the operators of a network that runs and has no records, and returns once the newest edition judges.
 ///
 /// The notice is as long as the ledger is old, so this takes as long as the time since the founding, and some seconds.
 pub async fn activate(network: &Testnet) -> Result<(), Problem> {
-    let first = network.names().first().ok_or(Problem::Defect("a network has no nodes"))?;
-    let client = Client::new(&network.url(first)?)?;
+    let client = client(network)?;
     let register = async |id: &str, key: Option<MemberKey>| {
         let title = format!("{id} (fictitious)");
         let mut body = json!({"id": id, "title": title, "country": "CH", "category": "non-member"});

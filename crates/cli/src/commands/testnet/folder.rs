@@ -15,8 +15,11 @@ use crate::problem::{Problem, TestnetProblem};
 /// The file that marks a network whose founding is not finished.
 const FOUNDING: &str = "founding";
 
+/// The file that marks a network whose operators were to put the newest edition in force, and are not known to have.
+pub const ACTIVATING: &str = "activating";
+
 /// What a network and the demonstration make. The last two tell a network, so they are deleted last.
-const OWN: [&str; 6] = ["documents", "history", "today", "people", "nodes", "genesis"];
+const OWN: [&str; 7] = [ACTIVATING, "documents", "history", "today", "people", "nodes", "genesis"];
 
 /// Whether this is a node's home, a backup or a receipt, all of which have a genesis line as a network has.
 pub fn is_another_s(home: &Path) -> bool {
@@ -30,7 +33,7 @@ pub fn begin(home: &Path) -> Result<(), Problem> {
     }
     let mark = home.join(FOUNDING);
     if mark.exists() {
-        remove(&home.join("nodes"))?;
+        [ACTIVATING, "history", "today", "nodes"].into_iter().try_for_each(|name| remove(&home.join(name)))?;
     } else if let Some(name) = OWN.into_iter().find(|name| home.join(name).exists()) {
         return Err(TestnetProblem::NoNetwork { home: home.to_path_buf(), name }.into());
     }
@@ -52,7 +55,8 @@ pub fn clear(home: &Path) -> Result<bool, Problem> {
     }
 }
 
-fn remove(path: &Path) -> Result<(), Problem> {
+/// Deletes a file or a folder, if it is there.
+pub fn remove(path: &Path) -> Result<(), Problem> {
     match if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) } {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         removed => removed.map_err(io_of(path)),

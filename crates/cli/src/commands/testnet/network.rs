@@ -103,6 +103,15 @@ impl Testnet {
 
     /// Founds a network in `home`: keys, genesis line, and a home for each node.
     pub fn found(home: &Path, founding: &Founding<'_>) -> Result<Self, Problem> {
+        Self::found_with(home, founding, |_| Ok(()))
+    }
+
+    /// The same for a network that is not whole before `furnish` has added to its folder.
+    pub fn found_with(
+        home: &Path,
+        founding: &Founding<'_>,
+        furnish: impl FnOnce(&Self) -> Result<(), Problem>,
+    ) -> Result<Self, Problem> {
         let wrong = |what: &str| Problem::from(TestnetProblem::Founding(what.to_owned()));
         folder::begin(home)?;
         let mut authorities = Vec::new();
@@ -138,6 +147,7 @@ impl Testnet {
             JournalFile::create(&node.journal(), Genesis::ledger(&line), ValidatorKey::of(&keys.validator))?;
         }
         network.assign_ports()?;
+        furnish(&network)?;
         // Written last: a network whose founding was interrupted is not taken for a whole one.
         Home::new(home).write(&home.join("genesis"), &line)?;
         folder::finish(home)?;
@@ -334,8 +344,11 @@ impl Testnet {
         let end = lines.iter().rev().take(ERROR_LINES);
         let count = end.clone().position(|line| line.starts_with("error: ")).map_or(1, |above| above.saturating_add(1));
         let said: Vec<&str> = end.take(count).rev().map(|line| line.trim()).collect();
-        let said = said.join("; ");
-        TestnetProblem::Ended { name: name.to_owned(), said, log }.into()
+        let (home, said) = (self.node(name).path().to_path_buf(), said.join("; "));
+        match self.process(name) {
+            Process::Running(_) => TestnetProblem::Late { name: name.to_owned(), said, home }.into(),
+            Process::Stopped => TestnetProblem::Ended { name: name.to_owned(), said, log }.into(),
+        }
     }
 
     fn check_name(&self, name: &str) -> Result<(), Problem> {
