@@ -75,6 +75,9 @@ pub enum Problem {
         /// The file.
         path: PathBuf,
     },
+    /// A verified head cannot be kept for the next time.
+    #[error("the verified head cannot be kept, by which a rewritten ledger is found the next time")]
+    HeadNotKept(Box<Self>),
     /// Something is in the way that must not be moved away or replaced.
     #[error("{what}")]
     Taken {
@@ -299,6 +302,7 @@ impl Problem {
             Self::Usage { .. } | Self::Record(_) | Self::RecordStep { .. } => Exit::Usage,
             Self::Settings { .. } | Self::NoHome | Self::OtherLedger { .. } => Exit::Configuration,
             Self::Testnet(error) => error.exit(),
+            Self::HeadNotKept(problem) => problem.exit(),
             Self::LocalNode(error) => exits::of_node(error),
             Self::Key(KeyProblem::Exists { .. }) | Self::FileExists { .. } | Self::Taken { .. } => Exit::Conflict,
             Self::Key(_) | Self::File { .. } => Exit::Key,
@@ -333,6 +337,14 @@ impl Problem {
         let said = self.to_string();
         let has_explanation = matches!(self, Self::Testnet(_) | Self::LocalNode(_) | Self::Backup(_) | Self::Vault(_));
         if has_explanation { said.lines().next().unwrap_or_default().to_owned() } else { said }
+    }
+
+    /// What is behind it, for the message of something that has failed with it.
+    pub fn cause(&self) -> String {
+        match self.explanation().why {
+            Some(why) => format!("{}: {why}", self.headline()),
+            None => self.headline(),
+        }
     }
 
     /// The whole message, as people read it.
@@ -380,6 +392,9 @@ impl Problem {
             Self::Record(error) => Explanation::new(error.to_string(), "correct what is named and try again"),
             Self::File { path, error } => {
                 Explanation::new(format!("{}: {error}", path.display()), remedy_of_file(error.kind()))
+            }
+            Self::HeadNotKept(problem) => {
+                Explanation::new(problem.cause(), "set XDG_DATA_HOME to a lasting folder that you can write to")
             }
             Self::FileMissing { path } => Explanation::new(path.display().to_string(), "check the path"),
             Self::FileExists { path } => {

@@ -83,10 +83,12 @@ pub fn read(path: &Path) -> Result<Digest, Problem> {
     let text = read_text(path, BYTES_MAX)?;
     let genesis = || Genesis::from_line(text.as_bytes()).ok().map(|_| Genesis::ledger(text.as_bytes()));
     spelled(&text)?.or_else(genesis).ok_or_else(|| {
-        Problem::usage(
-            format!("{} is no trust anchor", path.display()),
-            "give sha256:… of the ledger, or its genesis line as a file",
-        )
+        let remedy = if path.parent().is_some_and(|folder| folder.ends_with("plenary/anchors")) {
+            "move it out of that folder; then plenary anchor add NAME sha256:… if a ledger is missing"
+        } else {
+            "give sha256:… of the ledger, or its genesis line as a file"
+        };
+        Problem::usage(format!("{} is no trust anchor", path.display()), remedy)
     })
 }
 

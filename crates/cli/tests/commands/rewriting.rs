@@ -1,9 +1,10 @@
 //! What an auditor who comes back finds: the same history, an older one, or another.
 
-use std::{fs, sync::Arc};
+use std::{fs, os::unix::fs::symlink, sync::Arc};
 
 use plenary_cli::exit::Exit;
 use plenary_core::{checkpoint::Checkpoint, signature::MemberKey};
+use plenary_node::shell::quoted;
 use plenary_tests::{
     keys::secret,
     node::{Mood, Node},
@@ -72,6 +73,44 @@ fn a_ledger_that_was_rewritten_is_found_by_whoever_comes_back() {
 }
 
 #[test]
+fn a_fork_is_told_with_its_evidence_where_nothing_can_be_written() {
+    let (desk, url) = desk();
+    // A link that leads nowhere stops root as well.
+    fs::remove_dir_all(desk.path(".local/share/plenary")).unwrap();
+    symlink("nowhere", desk.path(".local/share/plenary")).unwrap();
+    let other = serve(&rewritten());
+    let said = desk.fails(&format!("verify node {url} {other} --quiet"), Exit::Contradiction);
+    let head = |name: &str| {
+        let (_, from) = said.split_once(&format!("--- {name}\n")).unwrap_or_else(|| panic!("{said}"));
+        Checkpoint::parse(&from[..=from.find("\n---").unwrap()]).unwrap()
+    };
+    assert_ne!(head("first").head.root, head("second").head.root);
+    assert!(said.starts_with("NOT VERIFIED") && said.contains("cannot be written ("), "{said}");
+    let said = desk.fails("verify ledger", Exit::Conflict);
+    assert!(said.contains("head cannot be kept") && said.contains("do: set XDG_DATA_HOME"), "{said}");
+}
+
+#[test]
+fn damage_to_the_auditor_s_own_files_is_not_laid_at_the_ledger_s_door() {
+    let (desk, url) = desk();
+    desk.must("verify ledger");
+    let kept = fs::read_dir(desk.path(".local/share/plenary/checkpoints")).unwrap().next().unwrap().unwrap().path();
+    let sound = fs::read_to_string(&kept).unwrap();
+    for damaged in [&sound.replacen("aurora", "cirrus", 1), &sound[..40]] {
+        fs::write(&kept, damaged).unwrap();
+        for command in ["verify ledger".to_owned(), format!("verify node {url}")] {
+            let said = desk.fails(&command, Exit::NotEnoughValidators);
+            assert!(said.contains(&format!("the head in {}, not the node's", quoted(&kept))), "{said}");
+        }
+    }
+    assert!(desk.must("anchor show fg-dlt").data.contains("is damaged"));
+    fs::write(desk.path(".config/plenary/anchors/fg-dlt"), "").unwrap();
+    assert!(desk.fails("verify ledger", Exit::Usage).contains("do: move it out of that folder"));
+    let given = desk.file("given", "");
+    assert!(desk.fails(&format!("verify ledger --anchor {given}"), Exit::Usage).contains("do: give sha256:"));
+}
+
+#[test]
 fn a_log_that_is_shorter_than_it_was_is_not_taken_for_the_ledger() {
     let (desk, _) = desk();
     desk.must("verify ledger");
@@ -137,7 +176,8 @@ fn a_checkpoint_that_was_printed_holds_the_ledger_to_it() {
     assert!(desk.must(&format!("verify ledger --since {file}")).data.contains("head.checkpoint"));
     desk.must(&format!("verify node {url} --since {file}"));
     let forged = desk.file("forged.checkpoint", &shown.data.replacen("aurora", "cirrus", 1));
-    desk.fails(&format!("verify ledger --since {forged}"), Exit::NotEnoughValidators);
+    let told = desk.fails(&format!("verify ledger --since {forged}"), Exit::NotEnoughValidators);
+    assert!(told.contains("forged.checkpoint, not the node's"), "{told}");
     let empty = desk.file("empty.checkpoint", "");
     for command in [format!("verify node {url}"), "verify ledger".to_owned()] {
         let told = desk.fails(&format!("{command} --since {empty}"), Exit::NotEnoughValidators);

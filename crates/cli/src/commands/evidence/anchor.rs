@@ -71,9 +71,10 @@ fn list(machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
 
 fn show(name: &str, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let anchor = read(&path(name, machine)?)?;
-    let seen = KnownHeads::of(anchor, machine).kept()?.and_then(|text| Checkpoint::parse(&text).ok());
+    let kept = KnownHeads::of(anchor, machine).kept()?;
+    let seen = kept.as_ref().and_then(|text| Checkpoint::parse(text).ok());
     let head = seen.as_ref().map_or_else(
-        || "none yet".to_owned(),
+        || if kept.is_some() { "one whose file is damaged" } else { "none yet" }.to_owned(),
         |seen| format!("{} entries of {}, {}", seen.head.size, seen.origin, seen.head.root),
     );
     screen.show(&format!("name       {name}\nanchor     {anchor}\nhead seen  {head}"))?;

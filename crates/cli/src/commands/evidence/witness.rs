@@ -20,7 +20,7 @@ use crate::{
     commands::{
         evidence::witness::{judge::Judge, state::WitnessState},
         nodes::start,
-        verify::{epochs::Epochs, node, unverified::Unverified},
+        verify::{epochs::Epochs, node},
     },
     exit::Exit,
     problem::Problem,
@@ -78,15 +78,8 @@ fn cosign(witness: &WitnessHome, session: &Session<'_>, screen: &mut Screen<'_>)
         let newest = heads.into_iter().next_back().ok_or(Problem::Defect("two heads became none"))?;
         Ok((newest.checkpoint, epochs))
     });
-    let (mut head, epochs) = match fetched {
-        Ok(fetched) => fetched,
-        Err(unverified) => {
-            if let Unverified::Fork(fork) = &unverified {
-                screen.say(&state.write_down(fork)?);
-            }
-            return unverified.tell(Some(state.trusted.ledger), &NOT_CHECKED, None, screen);
-        }
-    };
+    let (anchor, evidence) = (Some(state.trusted.ledger), Some(state.evidence()));
+    let (mut head, epochs) = fetched.or_else(|unverified| unverified.tell(anchor, &NOT_CHECKED, evidence, screen))?;
     head.cosignatures.retain(|line| line.name != *state.key.name());
     let cosignature = state.cosign(&head, Some(epochs), session.machine.now())?;
     screen.file("checkpoint", &format!("{head}{cosignature}\n"))?;

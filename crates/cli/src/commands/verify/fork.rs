@@ -1,11 +1,11 @@
 //! Two signed heads that contradict each other, and how they are written down as evidence.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use plenary_core::{Checkpoint, Digest};
 use thiserror::Error;
 
-use crate::{files::replace, problem::Problem};
+use crate::files::{make_folder, replace_all};
 
 /// Two signed heads of which one should extend the other, and does not.
 #[derive(Clone, Debug, Error)]
@@ -43,19 +43,25 @@ impl Fork {
         if names.is_empty() { "nobody".to_owned() } else { names.join(", ") }
     }
 
-    /// Writes the evidence for others into files: both heads, and the path between them.
-    pub fn write(&self, folder: &Path) -> Result<PathBuf, Problem> {
+    /// Writes the evidence for others into files, both heads and the path between them, and says where they are.
+    ///
+    /// If they cannot be written, the message says why and holds all of it: nobody may be shown these heads again.
+    pub fn write_down(&self, folder: &Path) -> Result<String, String> {
         let Self { first, second, path } = self;
-        let (small, large) = (first.checkpoint.head, second.checkpoint.head);
-        let folder = folder.join(format!("{}-{}", small.size, large.size));
-        std::fs::create_dir_all(&folder).map_err(|error| Problem::file(&folder, error))?;
+        let folder = folder.join(format!("{}-{}", first.checkpoint.head.size, second.checkpoint.head.size));
         let path: String = path.iter().map(|hash| format!("{hash}\n")).collect();
-        for (name, text) in
-            [("first", first.checkpoint.to_string()), ("second", second.checkpoint.to_string()), ("path", path)]
-        {
-            replace(&folder.join(name), text.as_bytes())?;
+        let texts =
+            [("first", first.checkpoint.to_string()), ("second", second.checkpoint.to_string()), ("path", path)];
+        let files = texts.each_ref().map(|(name, text)| (folder.join(name), text.as_bytes()));
+        match make_folder(&folder).and_then(|()| replace_all(&files)) {
+            Ok(()) => {
+                Ok(format!("written    {}: both heads with their signatures; show them to others", folder.display()))
+            }
+            Err(problem) => {
+                let all = texts.map(|(name, text)| format!("--- {name}\n{text}")).concat();
+                Err(format!("the evidence cannot be written ({}), so keep these lines:\n{all}---\n\n", problem.cause()))
+            }
         }
-        Ok(folder)
     }
 }
 

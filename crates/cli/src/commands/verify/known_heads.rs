@@ -45,13 +45,15 @@ impl KnownHeads {
     ///
     /// Validators of an epoch in `epochs` must have signed them.
     pub fn heads(&self, since: Option<&std::path::Path>, epochs: &Epochs) -> Result<Vec<SignedHead>, Unverified> {
+        let read =
+            |text: &str, from, path| epochs.read(text, from).map_err(|verdict| Unverified::Kept { verdict, path });
         let mut heads = Vec::new();
         if let Some(path) = since {
             let older = checkpoint_in(path)?.map_or_else(|| text(path.to_path_buf()), Ok)?;
-            heads.push(epochs.read(&older, format!("in {}", path.display()))?);
+            heads.push(read(&older, format!("in {}", path.display()), path.to_path_buf())?);
         }
-        if let Some(kept) = self.kept()? {
-            heads.push(epochs.read(&kept, "seen before".to_owned())?);
+        if let Some((kept, path)) = self.kept()?.zip(self.path()) {
+            heads.push(read(&kept, "seen before".to_owned(), path)?);
         }
         Ok(heads)
     }
@@ -67,10 +69,9 @@ impl KnownHeads {
     /// Keeps a head that extends all known ones.
     pub fn keep(&self, head: &SignedHead, screen: &mut Screen<'_>) -> Result<(), Problem> {
         let Some(path) = self.path() else { return Ok(()) };
-        if let Some(folder) = path.parent() {
-            make_folder(folder)?;
-        }
-        replace(&path, head.checkpoint.to_string().as_bytes())?;
+        let made = path.parent().map_or(Ok(()), make_folder);
+        let kept = made.and_then(|()| replace(&path, head.checkpoint.to_string().as_bytes()));
+        kept.map_err(|problem| Problem::HeadNotKept(Box::new(problem)))?;
         screen.say(&format!("kept       the head of {} entries, for the next time", head.checkpoint.head.size));
         Ok(())
     }

@@ -12,6 +12,7 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
 
 /// Why a ledger's history is not verified.
@@ -76,6 +77,18 @@ pub enum Unverified {
     /// The head is not signed as it should be.
     #[error("{0}")]
     Head(Verdict),
+    /// The same of a head that the reader has, which may be no fault of the ledger's.
+    #[error(
+        "{verdict}\n\n  about         the head in {}, not the node's: the file is damaged, or its signers are none that \
+         this node knows\n  do            ask other nodes; if all say so, and the file is damaged, put it aside",
+        quoted(path)
+    )]
+    Kept {
+        /// What is wrong with it.
+        verdict: Box<Verdict>,
+        /// Its file.
+        path: PathBuf,
+    },
     /// The node could not be asked, or the program failed.
     #[error("{0}")]
     Problem(Problem),
@@ -95,14 +108,15 @@ impl Unverified {
             Self::Record { .. } => Exit::WrongAuthor,
             Self::Block { .. } | Self::Differs { .. } | Self::Fork(_) => Exit::Contradiction,
             Self::Head(verdict) => Exit::of_verdict(verdict),
+            Self::Kept { verdict, .. } => Exit::of_verdict(verdict),
             Self::Problem(problem) => problem.exit(),
         }
     }
 
     /// The verdict, as people read it.
     fn message(&self) -> String {
-        if let Self::Head(verdict) = self {
-            return format!("{verdict}\n\n");
+        if let Self::Head(_) | Self::Kept { .. } = self {
+            return format!("{self}\n\n");
         }
         format!("{}   {self}\n\n", verdict::word(self.exit()))
     }
@@ -115,18 +129,20 @@ impl Unverified {
         evidence: Option<PathBuf>,
         screen: &mut Screen<'_>,
     ) -> Result<T, Problem> {
-        let (exit, text) = (self.exit(), self.message());
+        let (exit, mut text) = (self.exit(), self.message());
         if let Self::Problem(problem) = self {
             return Err(problem);
         }
-        verdict::show((exit, &text), anchor, not_checked, screen)?;
+        let mut written = String::new();
         if let (Self::Fork(fork), Some(evidence)) = (&self, evidence) {
-            let folder = fork.write(&evidence)?;
-            screen.say(&format!(
-                "written    {}: both heads with their signatures; show them to others",
-                folder.display()
-            ));
+            match fork.write_down(&evidence) {
+                Ok(place) => written = place,
+                // As a part of the verdict it reaches those too who have asked for JSON, or for quiet.
+                Err(unwritten) => text.push_str(&unwritten),
+            }
         }
+        verdict::show((exit, &text), anchor, not_checked, screen)?;
+        screen.say(&written);
         if let Self::Gap(_) = self {
             screen.next("plenary anchor add NAME sha256:…    (with the ledger's name from a printed circular)");
         }

@@ -15,7 +15,6 @@ use crate::{
             fork::{Fork, SignedHead},
         },
     },
-    problem::Problem,
 };
 
 /// The shortest time between two questions for changes of validators: strangers can cause them.
@@ -125,7 +124,7 @@ impl Judge {
         let second = SignedHead { from: "sent to this witness".to_owned(), checkpoint: head.clone() };
         let fork = Fork { first: last.clone(), second, path: Vec::new() };
         self.say(fork.to_string());
-        self.say(state.write_down(&fork).unwrap_or_else(|problem: Problem| problem.message()));
+        self.say(fork.write_down(&state.evidence()).unwrap_or_else(|unwritten| unwritten));
     }
 
     /// Sends the operator a message, unless too many wait.

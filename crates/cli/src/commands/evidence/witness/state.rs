@@ -11,7 +11,10 @@
 //! lock                  keeps a second process out
 //! ```
 
-use std::{io, path::Path};
+use std::{
+    io,
+    path::{Path, PathBuf},
+};
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{Checkpoint, Cosignature, CosignerKey, Genesis, KeyName, Moment};
@@ -22,11 +25,7 @@ use crate::{
     client::{anchors, session::Session},
     commands::{
         nodes::keys,
-        verify::{
-            epochs::Epochs,
-            fork::{Fork, SignedHead},
-            unverified::Unverified,
-        },
+        verify::{epochs::Epochs, fork::SignedHead, unverified::Unverified},
     },
     files::read_file,
     problem::Problem,
@@ -135,10 +134,9 @@ impl WitnessState {
         Ok(())
     }
 
-    /// Writes the evidence of a fork, and gives a message that says where it is.
-    pub fn write_down(&self, fork: &Fork) -> Result<String, Problem> {
-        let folder = fork.write(&self.home.path().join("evidence"))?;
-        Ok(format!("written    {}: both heads with their signatures; show them to others", folder.display()))
+    /// The folder for the evidence of a fork.
+    pub fn evidence(&self) -> PathBuf {
+        self.home.path().join("evidence")
     }
 }
 
