@@ -167,6 +167,19 @@ fn nodes_are_compared() {
 }
 
 #[test]
+fn of_several_nodes_the_one_at_fault_is_named() {
+    let (desk, url) = desk();
+    let (stranger, stuck) = (Node::honest_but(|genesis| genesis.notice = Some("Another.".to_owned())), group());
+    stuck.feel(Mood::Stuck);
+    for (node, words, next) in [(stranger, "the node is of another ledger", true), (stuck, "no quorum", false)] {
+        let other = serve(&node);
+        let said = desk.fails(&format!("verify node {url} {other} {url}"), Exit::CannotTell);
+        assert!(said.contains(words) && said.contains(&format!("  about         {other}\n")), "{said}");
+        assert_eq!(said.contains("next: plenary anchor add"), next, "{said}");
+    }
+}
+
+#[test]
 fn a_checkpoint_that_was_printed_holds_the_ledger_to_it() {
     let (desk, url) = desk();
     let group = group();

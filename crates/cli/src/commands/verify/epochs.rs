@@ -57,13 +57,14 @@ impl Epochs {
     }
 
     /// Reads a checkpoint, or that of a receipt, which the validators of one of these epochs have signed.
-    pub fn read(&self, text: &str, from: String) -> Result<SignedHead, Box<Verdict>> {
+    pub fn read(&self, text: &str, from: String) -> Result<SignedHead, Unverified> {
         let checkpoint = match Receipt::parse(text) {
             Ok(receipt) => receipt.checkpoint,
-            Err(_) => Checkpoint::parse(text).map_err(|error| Verdict::NotVerified(Failure::Cosignatures(error)))?,
+            Err(_) => Checkpoint::parse(text)
+                .map_err(|error| Unverified::Head(Verdict::NotVerified(Failure::Cosignatures(error))))?,
         };
         if self.term.accepts(&checkpoint).is_err() {
-            checks::quorum_signed(&checkpoint, &self.term.policy)?;
+            checks::quorum_signed(&checkpoint, &self.term.policy).map_err(Unverified::Head)?;
         }
         Ok(SignedHead { from, checkpoint })
     }

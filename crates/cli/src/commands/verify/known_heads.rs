@@ -3,7 +3,7 @@
 //! `~/.local/share/plenary/checkpoints/<ledger>` holds the largest head that was
 //! verified; `evidence/<ledger>` beside it what contradicts it, if something ever did.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use plenary_core::Digest;
 
@@ -18,10 +18,14 @@ use crate::{
     files::{make_folder, read_file, replace},
     problem::Problem,
     screen::Screen,
+    text::quoted,
 };
 
 /// The longest checkpoint or receipt file, in bytes.
 const BYTES_MAX: usize = 65_536;
+
+/// What a head may mean that does not hold. Nobody is told to delete it: it may be what shows a node to lie.
+const DOUBT: &str = "the file is damaged, or the node does not know its signers; ask others before you put it aside";
 
 /// Where the heads of one ledger are kept.
 #[derive(Debug)]
@@ -44,16 +48,18 @@ impl KnownHeads {
     /// The head that was kept, and the one in the file `since` if there is one.
     ///
     /// Validators of an epoch in `epochs` must have signed them.
-    pub fn heads(&self, since: Option<&std::path::Path>, epochs: &Epochs) -> Result<Vec<SignedHead>, Unverified> {
-        let read =
-            |text: &str, from, path| epochs.read(text, from).map_err(|verdict| Unverified::Kept { verdict, path });
+    pub fn heads(&self, since: Option<&Path>, epochs: &Epochs) -> Result<Vec<SignedHead>, Unverified> {
+        let read = |text: &str, from, path: &Path| {
+            let which = format!("the head in {}, not the node's: {DOUBT}", quoted(path));
+            epochs.read(text, from).map_err(|why| why.about(which))
+        };
         let mut heads = Vec::new();
         if let Some(path) = since {
             let older = checkpoint_in(path)?.map_or_else(|| text(path.to_path_buf()), Ok)?;
-            heads.push(read(&older, format!("in {}", path.display()), path.to_path_buf())?);
+            heads.push(read(&older, format!("in {}", path.display()), path)?);
         }
         if let Some((kept, path)) = self.kept()?.zip(self.path()) {
-            heads.push(read(&kept, "seen before".to_owned(), path)?);
+            heads.push(read(&kept, "seen before".to_owned(), &path)?);
         }
         Ok(heads)
     }

@@ -47,13 +47,14 @@ pub fn run(
         let found = plenary_core::genesis::Genesis::ledger(line.as_bytes());
         let first = *first.get_or_insert(found);
         trust = anchors::choose(anchor, session.machine, first)?;
-        trusted.push(checks::genesis_is_trusted(line.as_bytes(), trust).map_err(Unverified::Gap));
+        let genesis = checks::genesis_is_trusted(line.as_bytes(), trust).map_err(Unverified::Gap);
+        trusted.push(genesis.map_err(|why| if trust.is_some() { why.about(node.url()) } else { why }));
     }
     let seen = first.map(|ledger| KnownHeads::of(ledger, session.machine));
     let result = trusted.into_iter().collect::<Result<Vec<TrustedGenesis>, Unverified>>().and_then(|trusted| {
         let (mut shown, mut longest): (Vec<HeadOfNode<'_>>, Option<Epochs>) = (Vec::new(), None);
         for (node, trusted) in nodes.iter().zip(&trusted) {
-            let (head, epochs) = Epochs::fetch(node, trusted)?;
+            let (head, epochs) = Epochs::fetch(node, trusted).map_err(|why| why.about(node.url()))?;
             shown.push((head, Some(node)));
             if longest.as_ref().is_none_or(|longest| longest.term.epoch < epochs.term.epoch) {
                 longest = Some(epochs);

@@ -12,14 +12,13 @@ use crate::{
     exit::Exit,
     problem::Problem,
     screen::Screen,
-    text::quoted,
 };
 
 /// Why a ledger's history is not verified.
 #[derive(Debug, Error)]
 pub enum Unverified {
     /// The genesis is not one that the reader trusts, or data is missing.
-    #[error("{0}")]
+    #[error("{}", words_of(.0))]
     Gap(Gap),
     /// Validators have not signed any head that can be asked for.
     #[error("no quorum of validators has signed a head of this log yet")]
@@ -77,17 +76,13 @@ pub enum Unverified {
     /// The head is not signed as it should be.
     #[error("{0}")]
     Head(Verdict),
-    /// The same of a head that the reader has, which may be no fault of the ledger's.
-    #[error(
-        "{verdict}\n\n  about         the head in {}, not the node's: the file is damaged, or its signers are none that \
-         this node knows\n  do            ask other nodes; if all say so, and the file is damaged, put it aside",
-        quoted(path)
-    )]
-    Kept {
+    /// One of several nodes or files is at fault, and perhaps not the ledger.
+    #[error("{why}")]
+    About {
+        /// Which one.
+        which: String,
         /// What is wrong with it.
-        verdict: Box<Verdict>,
-        /// Its file.
-        path: PathBuf,
+        why: Box<Self>,
     },
     /// The node could not be asked, or the program failed.
     #[error("{0}")]
@@ -101,6 +96,17 @@ impl From<Problem> for Unverified {
 }
 
 impl Unverified {
+    /// The same with which node or file it is about; a problem says that by itself.
+    #[must_use]
+    pub fn about(self, which: String) -> Self {
+        if let Self::Problem(_) = self { self } else { Self::About { which, why: Box::new(self) } }
+    }
+
+    /// Whether it would help to trust another ledger.
+    fn lacks_anchor(&self) -> bool {
+        if let Self::About { why, .. } = self { why.lacks_anchor() } else { matches!(self, Self::Gap(_)) }
+    }
+
     /// The exit code.
     pub fn exit(&self) -> Exit {
         match self {
@@ -108,15 +114,18 @@ impl Unverified {
             Self::Record { .. } => Exit::WrongAuthor,
             Self::Block { .. } | Self::Differs { .. } | Self::Fork(_) => Exit::Contradiction,
             Self::Head(verdict) => Exit::of_verdict(verdict),
-            Self::Kept { verdict, .. } => Exit::of_verdict(verdict),
+            Self::About { why, .. } => why.exit(),
             Self::Problem(problem) => problem.exit(),
         }
     }
 
     /// The verdict, as people read it.
     fn message(&self) -> String {
-        if let Self::Head(_) | Self::Kept { .. } = self {
-            return format!("{self}\n\n");
+        if let Self::About { which, why } = self {
+            return format!("{}  about         {which}\n", why.message());
+        }
+        if let Self::Head(verdict) = self {
+            return format!("{verdict}\n\n");
         }
         format!("{}   {self}\n\n", verdict::word(self.exit()))
     }
@@ -143,11 +152,19 @@ impl Unverified {
         }
         verdict::show((exit, &text), anchor, not_checked, screen)?;
         screen.say(&written);
-        if let Self::Gap(_) = self {
+        if self.lacks_anchor() {
             screen.next("plenary anchor add NAME sha256:…    (with the ledger's name from a printed circular)");
         }
         Err(Problem::Told(exit))
     }
+}
+
+/// What the verifier says, which speaks of a receipt where here there is a node.
+fn words_of(gap: &Gap) -> String {
+    if let Gap::OtherLedger { found } = gap {
+        return format!("the node is of another ledger, {found}, than the one that you trust");
+    }
+    gap.to_string()
 }
 
 /// A node's answer, where there may be no signed head to answer with.
