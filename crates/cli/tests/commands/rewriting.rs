@@ -68,6 +68,14 @@ fn a_ledger_that_was_rewritten_is_found_by_whoever_comes_back() {
     let (one, two) = evidence(&desk, &said);
     assert_eq!(one.head.size, two.head.size);
     assert_ne!(one.head.root, two.head.root);
+    // A third story of that length does not take the place of the second, however often it is told.
+    let third = group();
+    enrol(&third, "0000000000000000000000000000000e");
+    let line = format!("verify ledger --from {}", serve(&third));
+    let told = [(); 2].map(|()| desk.fails(&line, Exit::Contradiction));
+    assert_eq!(told[0], told[1]);
+    assert_eq!(evidence(&desk, &said), (one, two));
+    assert_ne!(evidence(&desk, &told[0]), evidence(&desk, &said));
     // What was found out does not take the place of what was seen.
     desk.must("verify ledger");
 }

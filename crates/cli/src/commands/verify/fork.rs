@@ -1,6 +1,9 @@
 //! Two signed heads that contradict each other, and how they are written down as evidence.
 
-use std::path::Path;
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
 
 use plenary_core::{Checkpoint, Digest};
 use thiserror::Error;
@@ -43,12 +46,29 @@ impl Fork {
         if names.is_empty() { "nobody".to_owned() } else { names.join(", ") }
     }
 
+    /// Its own folder among those of all forks.
+    ///
+    /// Other heads of the same sizes get another: a node could show harmless ones to have the evidence replaced.
+    fn place(&self, all: &Path) -> PathBuf {
+        let (first, second) = (self.first.checkpoint.head, self.second.checkpoint.head);
+        let sizes = format!("{}-{}", first.size, second.size);
+        let is_other = |name: &str, head| {
+            let there = fs::read_to_string(all.join(&sizes).join(name)).ok();
+            there.and_then(|text| Checkpoint::parse(&text).ok()).is_some_and(|there| there.head != head)
+        };
+        if is_other("first", first) || is_other("second", second) {
+            let roots = Digest::of(format!("{}{}", first.root, second.root).as_bytes());
+            return all.join(format!("{sizes}-{}", roots.to_hex()));
+        }
+        all.join(sizes)
+    }
+
     /// Writes the evidence for others into files, both heads and the path between them, and says where they are.
     ///
     /// If they cannot be written, the message says why and holds all of it: nobody may be shown these heads again.
     pub fn write_down(&self, folder: &Path) -> Result<String, String> {
         let Self { first, second, path } = self;
-        let folder = folder.join(format!("{}-{}", first.checkpoint.head.size, second.checkpoint.head.size));
+        let folder = self.place(folder);
         let path: String = path.iter().map(|hash| format!("{hash}\n")).collect();
         let texts =
             [("first", first.checkpoint.to_string()), ("second", second.checkpoint.to_string()), ("path", path)];
