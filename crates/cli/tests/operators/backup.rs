@@ -1,6 +1,14 @@
 //! A backup is made while the node runs, checked, and made a node of that can contradict nobody.
 
-use std::{ffi::OsString, fs, ops::ControlFlow, os::unix::fs::symlink, path::Path, process::Command, thread};
+use std::{
+    ffi::OsString,
+    fs,
+    ops::ControlFlow,
+    os::unix::fs::{PermissionsExt as _, symlink},
+    path::Path,
+    process::Command,
+    thread,
+};
 
 use plenary_node::{
     home::{Home, Keys},
@@ -156,9 +164,10 @@ fn a_backup_is_checked_by_several_at_once_and_where_nothing_can_be_added_to_it()
     fs::create_dir_all(scratch.join("interrupted")).unwrap();
     let mut meanwhile = Vec::new();
     let verified = Backup::at(&folder).verify(&mut |_| {
-        meanwhile.push((machine.type_in("backup verify backup").said().contains("VERIFIED"), scratch.exists()));
+        let is_verified = machine.type_in("backup verify backup").said().contains("VERIFIED");
+        meanwhile.push((is_verified, fs::metadata(&scratch).unwrap().permissions().mode() & 0o777));
     });
-    assert_eq!((verified.unwrap().height.as_u64(), meanwhile), (1, vec![(true, true)]));
+    assert_eq!((verified.unwrap().height.as_u64(), meanwhile), (1, vec![(true, 0o700)]));
     assert_eq!(names(&folder), ["check", "genesis", "ledger", "node.toml"]);
     // Permissions would not keep root from making its folder.
     fs::write(&scratch, "").unwrap();

@@ -30,7 +30,7 @@ impl Home {
     }
 
     /// Refuses where a new key for this purpose would not be the one that the service uses.
-    pub fn check_replaceable(&self, purpose: &str) -> Result<(), HomeError> {
+    pub(super) fn check_replaceable(&self, purpose: &str) -> Result<(), HomeError> {
         self.credential(purpose).map_or(Ok(()), |path| Err(HomeError::Credential { path }))
     }
 

@@ -16,9 +16,12 @@
 
 use std::{
     env,
-    fs::{self, File, OpenOptions},
+    fs::{self, File, OpenOptions, Permissions},
     io::{self, BufReader, BufWriter, Read, Write},
-    os::unix::{fs::OpenOptionsExt as _, net::UnixStream},
+    os::unix::{
+        fs::{OpenOptionsExt as _, PermissionsExt as _},
+        net::UnixStream,
+    },
     path::{Path, PathBuf},
     sync::Arc,
 };
@@ -27,7 +30,7 @@ use plenary_consensus::CommitCertificate;
 use plenary_core::{Block, Digest, Genesis, Height, Name, TreeHead, ValidatorKey};
 use plenary_procedure::execute::{Base as _, Ledger};
 use plenary_store::Store;
-use tempfile::{Builder, TempDir};
+use tempfile::Builder;
 use thiserror::Error;
 use tokio::sync::watch;
 
@@ -232,14 +235,16 @@ impl Backup {
 
     /// Checks the ledger alone.
     pub fn verify_log(&self, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
+        let mut private = Builder::new();
+        private.prefix("plenary-").permissions(Permissions::from_mode(0o700));
         // The backup's disk is likelier than any other to have room, but it may be read-only, or in use for this.
         let alone = File::open(&self.0).ok().filter(|folder| folder.try_lock().is_ok());
         let within = alone.as_ref().and_then(|_| {
             // What a check has left that was interrupted.
             drop(fs::remove_dir_all(self.0.join(SCRATCH)));
-            Builder::new().prefix(SCRATCH).rand_bytes(0).tempdir_in(&self.0).ok()
+            private.clone().prefix(SCRATCH).rand_bytes(0).tempdir_in(&self.0).ok()
         });
-        let scratch = within.map_or_else(|| TempDir::with_prefix("plenary-"), Ok).map_err(io_of(&env::temp_dir()))?;
+        let scratch = within.map_or_else(|| private.tempdir(), Ok).map_err(io_of(&env::temp_dir()))?;
         self.replay(scratch.path(), told)
     }
 

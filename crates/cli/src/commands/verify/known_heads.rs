@@ -24,7 +24,7 @@ use crate::{
 /// The longest checkpoint or receipt file, in bytes.
 const BYTES_MAX: usize = 65_536;
 
-/// What a head may mean that does not hold. Nobody is told to delete it: it may be what shows a node to lie.
+/// Why a known head may fail. Nobody is told to delete it: it may be the proof that a node lies.
 const DOUBT: &str = "the file is damaged, or the node does not know its signers; ask others before you put it aside";
 
 /// Where the heads of one ledger are kept.
