@@ -101,6 +101,10 @@ fn another_history_is_written_down_and_not_cosigned() {
     }
     let evidence: Vec<_> = fs::read_dir(desk.path("witness/evidence")).unwrap().collect();
     assert_eq!(evidence.len(), 2);
+    fs::remove_dir_all(desk.path("witness/evidence")).unwrap();
+    desk.file("witness/evidence", "in the way");
+    let told = desk.fails(&format!("{} --node {}", cosign(&desk), serve(&rewritten())), Exit::Contradiction);
+    assert!(told.contains(&format!("\n{before}")), "{told}");
 }
 
 #[test]

@@ -163,6 +163,20 @@ fn a_first_start_that_ended_before_the_newest_edition_is_told() {
 }
 
 #[test]
+fn a_job_without_a_home_folder_is_told_that_no_head_is_kept() {
+    let machine = Machine::new();
+    machine.must("testnet up --validators 1");
+    let (url, genesis) = (machine.url("secretariat"), machine.network().join("genesis"));
+    let line = format!("verify node {url} --anchor {}", genesis.display());
+    assert!(!machine.until(&line, "VERIFIED   ").talk.contains("no head is kept"));
+    let output = machine.command(&line).env_clear().output().unwrap();
+    assert!(
+        output.status.success() && String::from_utf8_lossy(&output.stderr).contains("no head is kept"),
+        "{output:?}"
+    );
+}
+
+#[test]
 fn a_node_that_cannot_run_is_told_with_its_last_words() {
     let machine = Machine::new();
     machine.must("testnet up --bare --validators 2");

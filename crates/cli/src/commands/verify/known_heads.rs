@@ -74,7 +74,10 @@ impl KnownHeads {
 
     /// Keeps a head that extends all known ones.
     pub fn keep(&self, head: &SignedHead, screen: &mut Screen<'_>) -> Result<(), Problem> {
-        let Some(path) = self.path() else { return Ok(()) };
+        let Some(path) = self.path() else {
+            screen.warn(&["no head is kept, so a later rewriting will not be found: set HOME or XDG_DATA_HOME".into()]);
+            return Ok(());
+        };
         let made = path.parent().map_or(Ok(()), make_folder);
         let kept = made.and_then(|()| replace(&path, head.checkpoint.to_string().as_bytes()));
         kept.map_err(|problem| Problem::HeadNotKept(Box::new(problem)))?;
