@@ -186,18 +186,6 @@ pub enum NodeError {
         /// The room that there is, in MiB.
         free: u64,
     },
-    /// An earlier version has begun another store while this one exchanged the first.
-    #[error(
-        "{path} is the ledger that an upgrade was replacing, and an earlier version has written {data} since\n  do: move {data} away, and start again: the upgrade goes on",
-        path = path.display(),
-        data = data.display()
-    )]
-    Replaced {
-        /// The ledger that was moved aside.
-        path: PathBuf,
-        /// The one that is in its place.
-        data: PathBuf,
-    },
     /// The ledger of an earlier version was being made anew.
     #[error("the ledger is not made anew yet\n  do: start the node, which goes on with it")]
     Interrupted,

@@ -1,6 +1,8 @@
 //! A node's home: the folder that holds its configuration, keys and data.
 
+mod broken_link;
 mod credentials;
+mod data;
 pub mod journal;
 pub mod keyfile;
 mod new_node;
@@ -11,13 +13,14 @@ use std::{
     collections::BTreeMap,
     fs::{self, File, OpenOptions, TryLockError},
     io, iter,
-    os::unix::fs::FileExt as _,
+    os::unix::fs::{FileExt as _, MetadataExt as _},
     path::{Path, PathBuf},
 };
 
 use ed25519_dalek::SigningKey;
 use thiserror::Error;
 
+pub use self::broken_link::BrokenLink;
 use self::keyfile::KeyFileError;
 pub(crate) use self::ownership::{hand_over, hand_over_all};
 use crate::shell::quoted;
@@ -51,6 +54,9 @@ pub enum HomeError {
         /// The link.
         path: PathBuf,
     },
+    /// A part of the home is out of reach.
+    #[error("{0}\n  do: {remedy}", remedy = BrokenLink::REMEDY)]
+    Away(#[from] BrokenLink),
     /// A key file cannot be used.
     #[error(transparent)]
     Key(#[from] KeyFileError),
@@ -120,6 +126,11 @@ impl Home {
         self.0.join("documents")
     }
 
+    /// The folder of the dossiers that were made at approvals.
+    pub(crate) fn dossiers(&self) -> PathBuf {
+        self.0.join("dossiers")
+    }
+
     /// The folder of records that wait for a further signature.
     pub fn pending(&self) -> PathBuf {
         self.0.join("pending")
@@ -150,16 +161,20 @@ impl Home {
         self.0.join("keys").join(purpose)
     }
 
-    /// Bytes that can still be written to the home's disk.
-    pub fn free_bytes(&self) -> Result<u64, HomeError> {
-        let free = rustix::fs::statvfs(&self.0);
-        let free = free.map_err(|error| HomeError::Io { path: self.0.clone(), error: error.into() })?;
-        Ok(free.f_bavail.saturating_mul(free.f_frsize))
+    /// Bytes that can still be written to the home's disk or the ledger's, whichever has less, and its folder.
+    pub fn least_room(&self) -> Result<(u64, PathBuf), HomeError> {
+        let own = (free_bytes(&self.0)?, self.0.clone());
+        let is_apart = |data: &PathBuf| {
+            fs::metadata(data).is_ok_and(|data| fs::metadata(&self.0).is_ok_and(|home| home.dev() != data.dev()))
+        };
+        let Some(data) = Some(self.data()).filter(is_apart) else { return Ok(own) };
+        Ok(own.min((free_bytes(&data)?, data)))
     }
 
     /// Keeps other processes out for as long as the lock lives.
     pub fn lock(&self) -> Result<HomeLock, HomeError> {
         self.check_links()?;
+        self.check_parts()?;
         let path = self.0.join("lock");
         let io = |error| HomeError::Io { path: path.clone(), error };
         let file = File::create(&path).map_err(io)?;
@@ -265,15 +280,6 @@ impl Home {
         renamed.map_err(|error| HomeError::Io { path: to.to_path_buf(), error })
     }
 
-    /// Puts the ledger of a stopped node aside, so that the node gets it from the others again; where it is then.
-    pub fn set_ledger_aside(&self) -> Result<PathBuf, HomeError> {
-        let _alone = self.lock()?;
-        let mut aside = (1_u32..).map(|number| self.data().with_extension(number.to_string()));
-        let free = aside.find(|path| !path.exists()).unwrap_or_else(|| self.data());
-        self.rename(&self.data(), &free)?;
-        Ok(free)
-    }
-
     /// Gives a stopped node another key for blocks, which has no journal yet; where the old key is then, if there was one.
     ///
     /// What was put aside before stays: it may be the key that has the seat.
@@ -293,11 +299,13 @@ impl Home {
         keyfile::create(&key, new)?;
         Ok(old_key)
     }
+}
 
-    /// Removes a folder of the home and all that is in it.
-    pub(crate) fn remove_folder(&self, path: &Path) -> Result<(), HomeError> {
-        fs::remove_dir_all(path).map_err(|error| HomeError::Io { path: path.to_path_buf(), error })
-    }
+/// Bytes that can still be written to the disk of a folder.
+pub(crate) fn free_bytes(folder: &Path) -> Result<u64, HomeError> {
+    let free = rustix::fs::statvfs(folder);
+    let free = free.map_err(|error| HomeError::Io { path: folder.to_path_buf(), error: error.into() })?;
+    Ok(free.f_bavail.saturating_mul(free.f_frsize))
 }
 
 /// Waits until a new name in the folder of `path` outlives a power cut: syncing the file alone does not see to that.
@@ -354,21 +362,6 @@ mod tests {
         home.replace_validator(&key(4)).unwrap();
         assert!(!journal::silenced(&home.journal()).exists());
         assert_eq!(fs::read(folder.path().join("journal.silenced.old-3")).unwrap(), [3]);
-    }
-
-    #[test]
-    fn a_ledger_is_put_aside_as_often_as_it_must_be() {
-        let folder = tempfile::tempdir().unwrap();
-        let home = Home::new(folder.path());
-        for name in ["data.1", "data.2"] {
-            fs::create_dir(home.data()).unwrap();
-            assert_eq!(home.set_ledger_aside().unwrap(), folder.path().join(name));
-            assert!(!home.data().exists() && folder.path().join(name).exists());
-        }
-        let held = home.lock().unwrap();
-        assert!(matches!(home.set_ledger_aside(), Err(HomeError::Locked { .. })), "the node runs");
-        drop(held);
-        assert!(matches!(home.set_ledger_aside(), Err(HomeError::Io { .. })), "there is none");
     }
 
     #[test]

@@ -157,22 +157,17 @@ impl OpenedHome {
 
     /// Opens the store, made anew if an earlier version left it, or founds it if there is none yet.
     ///
-    /// It is founded beside its place and moved there whole, so that a founding
+    /// It is founded apart and moved to its place whole, so that a founding
     /// that was cut short is begun again, and never taken for a ledger.
     pub(crate) fn open_store(&self, told: Listener<'_>) -> Result<Store, NodeError> {
         let (home, path) = (&self.home, self.home.data());
         rebuild::rebuild(home, told)?;
-        if !path.exists() {
+        if home.awaits_ledger()? {
             if self.ledger.continues().is_some() {
                 return Err(NodeError::NoPast);
             }
-            let partial = path.with_extension("partial");
-            if partial.exists() {
-                warn!(path = %partial.display(), "an earlier founding was cut short and is begun again");
-                home.remove_folder(&partial)?;
-            }
-            drop(replay::found(&partial, &self.ledger)?);
-            home.rename(&partial, &path)?;
+            drop(replay::found(&home.begin_ledger()?, &self.ledger)?);
+            home.adopt_ledger()?;
         }
         let store = Store::open(&path)?;
         store.require_ledger(&self.ledger.id())?;

@@ -15,15 +15,13 @@ use rocksdb::{
 
 use crate::{
     error::{Cause, Error, Fault},
+    files::CURRENT,
     key_filter::{FILTERED, KeyFilter},
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
     unpacked::RecentPacks,
     value::{self, RecentTiles},
 };
-
-/// The file by which a directory is known to be a RocksDB database.
-const CURRENT: &str = "CURRENT";
 
 /// What a key, a checksum and their lengths usually take of a batch.
 const CHANGE_BYTES: usize = 64;

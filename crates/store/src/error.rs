@@ -18,9 +18,9 @@ pub enum Error {
         /// The directory.
         path: PathBuf,
     },
-    /// The directory belongs to something else. The operator's matter.
+    /// The directory is empty, or belongs to something else. The operator's matter.
     #[error(
-        "{path} holds something other than a ledger\n  do: name the ledger's directory, or an empty one to found it in"
+        "{path} holds no ledger\n  do: if a disk belongs there, mount it; if not, plenary node refetch lets the node get its ledger from the others"
     )]
     Foreign {
         /// The directory.

@@ -14,6 +14,7 @@ mod cache;
 mod database;
 mod earlier;
 mod error;
+pub mod files;
 mod key_filter;
 mod packs;
 mod page;

@@ -24,7 +24,6 @@ pub(super) fn of_node(error: &NodeError) -> Exit {
         | NodeError::Edition(_)
         | NodeError::Differs { .. }
         | NodeError::NoRoom { .. }
-        | NodeError::Replaced { .. }
         | NodeError::Interrupted
         | NodeError::Ended => Exit::NotReady,
         NodeError::Random(_) => Exit::Unexpected,
@@ -56,6 +55,7 @@ pub(super) fn of_home(error: &HomeError) -> Exit {
     match error {
         HomeError::Locked { .. } | HomeError::Credential { .. } | HomeError::Link { .. } => Exit::Conflict,
         HomeError::Io { error, .. } => of_io(error),
+        HomeError::Away(_) => Exit::Key,
         HomeError::Key(error) => of_key(error),
     }
 }

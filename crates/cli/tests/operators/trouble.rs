@@ -83,7 +83,16 @@ fn a_validator_that_has_lost_blocks_fetches_them_and_votes_again() {
         file.set_len(file.metadata().unwrap().len() / 2).unwrap();
     };
     let deleted = || fs::remove_dir_all(node.join("data")).unwrap();
-    let losses: [&dyn Fn(); 2] = [&cut_short, &deleted];
+    let on_a_new_disk = || {
+        deleted();
+        let (disk, start) = (machine.path("disk"), format!("start --home {}", node.display()));
+        std::os::unix::fs::symlink(&disk, node.join("data")).unwrap();
+        assert!(machine.fails(&start, 4).contains("do: mount its disk"));
+        fs::create_dir(&disk).unwrap();
+        assert!(machine.fails(&start, 9).contains("plenary node refetch"));
+        machine.must(&format!("node refetch --home {}", node.display()));
+    };
+    let losses: [&dyn Fn(); 3] = [&cut_short, &deleted, &on_a_new_disk];
     for (number, lose) in losses.into_iter().enumerate() {
         machine.must("testnet stop operator-a");
         lose();
@@ -97,6 +106,24 @@ fn a_validator_that_has_lost_blocks_fetches_them_and_votes_again() {
         machine.must("testnet start regulator-b");
         machine.wait_for("regulator-b", "READY   regulator-b (validator");
     }
+    assert!(machine.path("disk/CURRENT").exists());
+}
+
+#[test]
+fn a_backup_is_restored_onto_a_disk_that_holds_no_ledger() {
+    let machine = Machine::new();
+    machine.must("testnet up --bare --validators 1");
+    machine.must(&format!("backup create backup --home {}", machine.node("secretariat").display()));
+    fs::create_dir_all(machine.path("disk/lost+found")).unwrap();
+    for home in ["one", "two"] {
+        fs::create_dir(machine.path(home)).unwrap();
+        std::os::unix::fs::symlink(machine.path("disk"), machine.path(home).join("data")).unwrap();
+    }
+    machine.runs_out_of_room("backup restore backup --home one");
+    machine.must("backup restore backup --home one");
+    assert!(machine.path("disk/CURRENT").exists());
+    machine.fails("backup restore backup --home two", 7);
+    machine.must("verify home one");
 }
 
 #[test]

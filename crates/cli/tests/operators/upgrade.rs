@@ -5,6 +5,7 @@ use std::{
     collections::BTreeSet,
     fs,
     ops::ControlFlow,
+    os::unix::fs::{MetadataExt as _, symlink},
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
@@ -20,6 +21,7 @@ use plenary_node::{
     },
     quietly,
 };
+use plenary_store::files::is_of_a_store;
 use serde_json::Value;
 
 use crate::machine::Machine;
@@ -50,7 +52,7 @@ type Folder = Vec<(PathBuf, Vec<u8>)>;
 
 /// The folders in a home that hold a store, whole or not, with what is in them.
 fn stores(home: &Home) -> Vec<(PathBuf, Folder)> {
-    let names = ["data", "data.rebuilt", "data.replaced"].map(|name| home.path().join(name));
+    let names = ["data", "data/ledger.new", "data/ledger.whole"].map(|name| home.path().join(name));
     let read = |folder: &PathBuf| -> Folder {
         let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
         // RocksDB may delete one in this moment.
@@ -63,23 +65,17 @@ fn stores(home: &Home) -> Vec<(PathBuf, Folder)> {
 
 /// Puts these folders in the place of those that are there.
 fn put(home: &Home, stores: &[(PathBuf, Folder)]) {
-    for (folder, _) in self::stores(home) {
-        fs::remove_dir_all(folder).unwrap();
-    }
+    fs::remove_dir_all(home.data()).unwrap();
     for (folder, files) in stores {
         fs::create_dir(folder).unwrap();
         files.iter().for_each(|(file, bytes)| fs::write(file, bytes).unwrap());
     }
 }
 
-/// The same stores, with one of them under another name.
-fn renamed(stores: &[(PathBuf, Folder)], from: &str, to: &str) -> Vec<(PathBuf, Folder)> {
-    let rename = |(folder, files): &(PathBuf, Folder)| {
-        let name = if folder.ends_with(from) { folder.with_file_name(to) } else { folder.clone() };
-        let files = files.iter().map(|(file, bytes)| (name.join(file.file_name().unwrap()), bytes.clone()));
-        (name.clone(), files.collect())
-    };
-    stores.iter().map(rename).collect()
+/// A folder with the files of these, wherever they were.
+fn folder(path: &Path, files: &[&[(PathBuf, Vec<u8>)]]) -> (PathBuf, Folder) {
+    let moved = files.concat().into_iter().map(|(file, bytes)| (path.join(file.file_name().unwrap()), bytes));
+    (path.to_path_buf(), moved.collect())
 }
 
 /// Opens the home, and compares all that it holds, and the blocks with their certificates, with what must be there.
@@ -88,6 +84,7 @@ fn check(machine: &Machine, home: &Home, expected: &Inspected, case: &str) {
     assert_eq!(found, *expected, "{case}");
     let left: Vec<PathBuf> = stores(home).into_iter().map(|(folder, _)| folder).collect();
     assert_eq!(left, [home.data()], "{case}");
+    assert!(!home.data().join("CURRENT.replaced").exists(), "{case}");
     let copy = machine.path("copy");
     Backup::at(&copy).create(home, &mut quietly).unwrap();
     let ledger = |folder: &Path| fs::read(folder.join("ledger")).unwrap();
@@ -136,23 +133,45 @@ fn whatever_ends_an_upgrade_the_next_start_goes_on() {
     }
     check(&machine, &home, &expected, "stopped again and again");
 
-    // Before, between and after the two renames, and while what is replaced is deleted.
-    let whole = [released.clone(), renamed(&made, "data", "data.rebuilt")].concat();
-    let aside = renamed(&whole, "data", "data.replaced");
-    let exchanged = renamed(&aside, "data.rebuilt", "data");
-    let mut deleted = exchanged.clone();
-    deleted.iter_mut().filter(|(folder, _)| folder.ends_with("data.replaced")).for_each(|(_, files)| files.truncate(3));
-    let mut founded = [released.clone(), aside.clone()].concat();
-    founded.sort();
-    for (case, left) in [("before", whole), ("between", aside), ("after", exchanged), ("deleting", deleted)] {
-        put(&home, &left);
-        check(&machine, &home, &expected, case);
+    // After each step by which the one takes the other's place.
+    let (data, old, new) = (&home.data(), &released[0].1, &made[0].1);
+    let (mut old, current): (Folder, Folder) = old.iter().cloned().partition(|(file, _)| !file.ends_with("CURRENT"));
+    let replaced = [(data.join("CURRENT.replaced"), current[0].1.clone())];
+    let [waiting, whole] = ["ledger.new", "ledger.whole"].map(|name| folder(&data.join(name), &[new]));
+    let mut steps = vec![[released[0].clone(), waiting.clone()]];
+    for _ in 0..3 {
+        steps.push([folder(data, &[&old, &replaced]), waiting.clone()]);
+        old.truncate(old.len() / 4);
     }
+    steps.push([folder(data, &[&replaced]), whole.clone()]);
+    for moved in 0..=new.len() {
+        steps.push([folder(data, &[&new[..moved]]), folder(&whole.0, &[&new[moved..]])]);
+    }
+    for (step, left) in steps.iter().enumerate() {
+        put(&home, left);
+        check(&machine, &home, &expected, &format!("step {step}"));
+    }
+}
 
-    // Of two ledgers that earlier versions have written, none is deleted.
-    put(&home, &founded);
-    assert!(matches!(inspect(&home, &mut quietly), Err(NodeError::Replaced { .. })));
-    assert!(stores(&home) == founded);
+/// A folder that is a disk of its own cannot be renamed; tests cannot mount one, and see the same by a link.
+#[test]
+fn a_ledger_on_another_disk_is_taken_over_there() {
+    let machine = Machine::new();
+    let (home, disk) = (unpack(&machine), machine.path("disk"));
+    fs::rename(home.data(), &disk).unwrap();
+    symlink(&disk, home.data()).unwrap();
+    let names = || fs::read_dir(&disk).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
+    assert!(names().all(|name| is_of_a_store(&name)), "{:?}", Vec::from_iter(names()));
+    let own = ["2017", "notes.log", "LOG.txt", "OPTIONS-of-the-disk"].map(|name| disk.join(name));
+    own.iter().for_each(|file| fs::write(file, "the operator's").unwrap());
+    let (inode, released) = (fs::metadata(&disk).unwrap().ino(), stores(&home).remove(0).1);
+
+    let expected = inspect(&home, &mut quietly).unwrap();
+    check(&machine, &home, &expected, "behind a link");
+    assert_eq!(fs::metadata(home.data()).unwrap().ino(), inode);
+    assert!(own.iter().all(|file| file.exists()));
+    let now = stores(&home).remove(0).1;
+    assert!(!released.iter().any(|old| old.0.extension().is_some_and(|it| it == "sst") && now.contains(old)));
 }
 
 #[test]

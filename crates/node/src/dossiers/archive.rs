@@ -50,37 +50,42 @@ impl DossierArchive {
     }
 
     fn folder(&self) -> PathBuf {
-        self.0.path().join("dossiers")
+        self.0.dossiers()
     }
 
     /// The last dossier of `subject` that was kept.
     pub(crate) fn read(&self, subject: &Subject) -> Result<Option<Vec<u8>>, ViewError> {
-        let found = self.find(subject).map(|(_, path)| read_sound(&path));
-        found.transpose().map_err(|error| {
+        let found = self.find(subject).and_then(|found| found.map(|(_, path)| read_sound(&path)).transpose());
+        found.map_err(|error| {
             error!(%error, "a dossier that was kept cannot be handed out");
             ViewError::Unreadable
         })
     }
 
     /// The height of the last one, and where it is.
-    fn find(&self, subject: &Subject) -> Option<(Height, PathBuf)> {
-        let stem = stem(subject)?;
-        let found = self.files().into_iter().filter_map(|path| {
+    fn find(&self, subject: &Subject) -> Result<Option<(Height, PathBuf)>, HomeError> {
+        let Some(stem) = stem(subject) else { return Ok(None) };
+        let found = self.files()?.into_iter().filter_map(|path| {
             let (height, _) = path.file_name()?.to_str()?.strip_prefix(&stem)?.split_once('.')?;
             digest_of(&path)?;
             Some((height.parse().ok().and_then(Height::new)?, path))
         });
-        found.max()
+        Ok(found.max())
     }
 
-    fn files(&self) -> Vec<PathBuf> {
-        let entries = fs::read_dir(self.folder()).into_iter().flatten();
-        entries.filter_map(Result::ok).map(|entry| entry.path()).filter(|path| digest_of(path).is_some()).collect()
+    fn files(&self) -> Result<Vec<PathBuf>, HomeError> {
+        let io = |error| HomeError::Io { path: self.folder(), error };
+        let mut paths: Vec<PathBuf> = match fs::read_dir(self.folder()) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
+            entries => entries.and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect()).map_err(io)?,
+        };
+        paths.retain(|path| digest_of(path).is_some());
+        Ok(paths)
     }
 
     /// Reads all that are kept; their number, or the first that is damaged.
     pub(crate) fn check(&self) -> Result<usize, HomeError> {
-        let files = self.files();
+        let files = self.files()?;
         files.iter().try_for_each(|path| read_sound(path).map(drop))?;
         Ok(files.len())
     }
@@ -174,7 +179,7 @@ impl ApprovalArchiver {
             }
         };
         for (subject, approved) in &due {
-            let is_kept = self.archive.find(subject).is_some_and(|(height, _)| *approved <= height);
+            let is_kept = matches!(self.archive.find(subject), Ok(Some((height, _))) if *approved <= height);
             if is_kept {
                 continue;
             }
@@ -258,11 +263,20 @@ mod tests {
         assert_eq!(read("fg-dlt/deliverable/D1/corrections"), None);
         assert_eq!((kept.looked(), kept.check().unwrap()), (Height::new(38).unwrap(), 4));
 
-        let (_, path) = kept.find(&subject("fg-dlt/deliverable/D1")).unwrap();
+        let (_, path) = kept.find(&subject("fg-dlt/deliverable/D1")).unwrap().unwrap();
         fs::write(path, "sekond").unwrap();
         assert_eq!(kept.read(&subject("fg-dlt/deliverable/D1")), Err(ViewError::Unreadable));
         assert!(kept.check().is_err());
         assert!(kept.write("looked", looked(Height::new(38).unwrap()).replace("38", "39").as_bytes()));
         assert_eq!(kept.looked(), Height::GENESIS);
+    }
+
+    #[test]
+    fn a_folder_that_cannot_be_read_is_not_taken_for_empty() {
+        let folder = tempfile::tempdir().unwrap();
+        let kept = DossierArchive::of(Home::new(folder.path()));
+        fs::write(kept.folder(), "in the way").unwrap();
+        assert_eq!(kept.read(&Subject::parse("fg-dlt/deliverable/D1").unwrap()), Err(ViewError::Unreadable));
+        assert!(kept.check().is_err());
     }
 }

@@ -52,7 +52,7 @@ pub enum JournalFileError {
         loss: Loss,
     },
     /// The journal is sound, and something does not go into it.
-    #[error("the journal {path}: {error}", path = path.display())]
+    #[error("the journal {path}: {error}\n  do: keep the journal, which knows what this key has signed, and start the node again", path = path.display())]
     Unwritten {
         /// The file.
         path: PathBuf,

@@ -15,7 +15,7 @@ use rustix::process::{Uid, geteuid};
 use super::{Home, HomeError, parent};
 use crate::config::FILE_NAME;
 
-/// The file system's own folder, where the home has a disk to itself.
+/// The file system's own folder, where the home or its ledger has a disk to itself.
 const LOST_AND_FOUND: &str = "lost+found";
 
 /// Where the package's link in the home leads. That one may be the user's, as it is after `chown --recursive`.
@@ -100,7 +100,10 @@ pub(crate) fn hand_over(path: &Path) -> io::Result<()> {
 /// Gives a folder and the files in it to the owner of the folder that it is in.
 pub(crate) fn hand_over_all(folder: &Path) -> io::Result<()> {
     hand_over(folder)?;
-    fs::read_dir(folder)?.try_for_each(|entry| hand_over(&entry?.path()))
+    fs::read_dir(folder)?.try_for_each(|entry| match entry? {
+        entry if entry.file_name() == LOST_AND_FOUND => Ok(()),
+        entry => hand_over(&entry.path()),
+    })
 }
 
 #[cfg(test)]

@@ -37,7 +37,7 @@ use tokio::sync::watch;
 use crate::{
     config::{self, Config, FILE_NAME},
     error::NodeError,
-    home::{Home, HomeError, Keys, hand_over_all, journal::JournalFile, make_folder, sync_parent},
+    home::{Home, HomeError, Keys, journal::JournalFile, make_folder, sync_parent},
     node::block_messages::{ANSWER_BYTES_MAX, Answer},
     opening::{
         rebuild::{Listener, rebuild},
@@ -258,7 +258,7 @@ impl Backup {
         if config::vacant(home.path()).is_none() {
             return Err(BackupError::Exists { path: settings });
         }
-        for path in [home.path().join("keys"), home.journal(), home.data(), home.genesis()] {
+        for path in [home.path().join("keys"), home.journal(), home.genesis()] {
             absent(&path)?;
         }
         home.check_no_credentials()?;
@@ -269,6 +269,9 @@ impl Backup {
             let validator = ValidatorKey::of(&new.validator);
             JournalFile::create(&home.journal(), contents.ledger, validator).map_err(NodeError::from)?;
             home.write(&settings, &read(&self.0.join(FILE_NAME))?)?;
+            // This late, so that a failure leaves no ledger in the way on a disk that was there before.
+            home.adopt_ledger()?;
+            home.take_over_data()?;
             // Written last: without it a node does not start.
             home.write(&home.genesis(), &self.genesis()?)?;
             Ok(contents)
@@ -280,21 +283,23 @@ impl Backup {
         if Genesis::ledger(&self.genesis()?) != *ledger {
             return Err(BackupError::OtherLedger { path: self.0.clone() });
         }
-        absent(&home.data())?;
         let _alone = home.lock()?;
-        self.replay_to(home, told)
+        let contents = self.replay_to(home, told)?;
+        home.adopt_ledger()?;
+        home.take_over_data()?;
+        Ok(contents)
     }
 
+    /// Makes the home's new ledger, which it has yet to adopt.
     fn replay_to(&self, home: &Home, told: &mut dyn FnMut(Height)) -> Result<Contents, BackupError> {
-        let partial = home.data().with_extension("partial");
-        // What a restore has left that was interrupted.
-        if partial.exists() {
-            home.remove_folder(&partial)?;
+        if home.holds_ledger()? {
+            return Err(BackupError::Exists { path: home.data() });
         }
-        let contents = self.replay(&partial, told).inspect_err(|_| drop(fs::remove_dir_all(&partial)))?;
-        hand_over_all(&partial).map_err(io_of(&partial))?;
-        home.rename(&partial, &home.data())?;
-        Ok(contents)
+        let new = home.begin_ledger()?;
+        self.replay(&new, told).inspect_err(|_| {
+            // The reason for the failure is what matters.
+            drop(fs::remove_dir_all(&new).and_then(|()| fs::remove_dir(home.data())));
+        })
     }
 
     /// Plays the ledger again into a new store in `folder`.

@@ -51,7 +51,7 @@ fn look(home: &Home, settings: &Settings, told: Listener<'_>) -> Result<Outlook,
     let opened = OpenedHome::read(home, settings.config.clone(), Mode::Validator)?;
     vault::folder(home, &opened.config.vault)?;
     rebuild(home, told)?;
-    if !home.data().exists() {
+    if home.awaits_ledger()? {
         // The ledger is founded at the first start; until then a founder has a journal alone.
         let key = opened.validator();
         let owner = Owner { ledger: opened.ledger.id(), validator: key };

@@ -275,15 +275,15 @@ fn genesis(home: &Home) -> Finding {
 
 fn disk(home: &Home, reserve: u64) -> Finding {
     let name = "disk";
-    let free = match home.free_bytes() {
-        Ok(free) => free,
+    let (free, full) = match home.least_room() {
+        Ok(room) => room,
         Err(error) => return Finding::of(name, &error.into()),
     };
     let words = format!("{} MiB are free, {} are kept free", free / MIB, reserve / MIB);
     if reserve <= free {
         return Finding::well(name, words);
     }
-    let remedy = format!("make room on the disk of {}; the node then goes on by itself", home.path().display());
+    let remedy = format!("make room on the disk of {}; the node then goes on by itself", full.display());
     Finding::ill(name, Exit::NotReady, words, remedy)
 }
 

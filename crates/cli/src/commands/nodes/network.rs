@@ -408,7 +408,7 @@ fn join(
     if home.genesis().exists() {
         // A node that has lost a continued ledger gets it back so: no other node can send the block of the break.
         let is_same = read_file(&home.genesis(), BYTES_MAX)? == invitation.line;
-        if is_same && invitation.continues.is_some() && !home.data().exists() {
+        if is_same && invitation.continues.is_some() && !home.holds_ledger()? {
             bring_log(path, home, &invitation.ledger(), screen)?;
             return screen.done(&start::command(home));
         }

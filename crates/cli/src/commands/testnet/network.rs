@@ -195,9 +195,11 @@ impl Testnet {
     pub fn lock(&self) -> Result<HomeLock, Problem> {
         Home::new(&self.home).lock().map_err(|error| match error {
             HomeError::Locked { home } => TestnetProblem::Playing { home }.into(),
-            HomeError::Io { .. } | HomeError::Credential { .. } | HomeError::Link { .. } | HomeError::Key(_) => {
-                error.into()
-            }
+            HomeError::Io { .. }
+            | HomeError::Credential { .. }
+            | HomeError::Link { .. }
+            | HomeError::Away(_)
+            | HomeError::Key(_) => error.into(),
         })
     }
 
