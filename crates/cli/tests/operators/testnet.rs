@@ -2,6 +2,7 @@
 
 use std::{
     fs,
+    io::{BufRead as _, BufReader},
     net::TcpListener,
     os::unix::fs::PermissionsExt as _,
     process::{Command, Stdio},
@@ -234,4 +235,19 @@ fn a_reader_who_stops_reading_stops_nothing() {
         let expected = if line.starts_with("status") { 8 } else { 0 };
         assert_eq!(child.wait().unwrap().code(), Some(expected), "{line}");
     }
+}
+
+#[test]
+fn weighing_that_is_interrupted_leaves_nothing() {
+    let machine = Machine::new();
+    let scratch = machine.path("scratch");
+    fs::create_dir(&scratch).unwrap();
+    let mut command = machine.command("testnet weigh 1000000");
+    let mut weighing = command.env("TMPDIR", &scratch).stderr(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(weighing.stderr.take().unwrap()).lines();
+    let is_under_way = lines.any(|line| line.unwrap().starts_with("making the log"));
+    weighing.kill().unwrap();
+    weighing.wait().unwrap();
+    assert!(is_under_way);
+    assert_eq!(fs::read_dir(scratch).unwrap().count(), 0);
 }

@@ -50,18 +50,17 @@ struct Weight {
 /// Weighs proofs in logs of these sizes, one after the other.
 pub fn run(sizes: &[u64], screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let home = super::make_home(None)?;
-    let weighed = weigh(sizes, &home, screen);
+    screen.say("playing FG DLT's history to the rules alone");
+    let founded = Host::of(&home).and_then(|host| Ok((host, Log::found(&home)?)));
+    // It goes before the long part, which people interrupt.
     std::fs::remove_dir_all(&home).map_err(|error| Problem::file(&home, error))?;
-    let weights = weighed?;
+    let weights = weigh(sizes, founded?, screen)?;
     screen.show(&weights.text())?;
     screen.json(&weights)?;
     screen.done("plenary testnet weigh 1000000    (a long log takes minutes, and half a GiB of memory)")
 }
 
-fn weigh(sizes: &[u64], home: &std::path::Path, screen: &mut Screen<'_>) -> Result<Weights, Problem> {
-    let host = Host::of(home)?;
-    screen.say("playing FG DLT's history to the rules alone");
-    let mut log = Log::found(home)?;
+fn weigh(sizes: &[u64], (host, mut log): (Host, Log), screen: &mut Screen<'_>) -> Result<Weights, Problem> {
     let mut sizes = sizes.to_vec();
     sizes.sort_unstable();
     let mut logs = Vec::new();
