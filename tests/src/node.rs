@@ -409,6 +409,9 @@ impl View for Node {
     }
 
     fn status(&self) -> Result<NodeStatus, ViewError> {
+        if self.mood() == Mood::Unaware {
+            return Err(ViewError::NotHeld);
+        }
         self.read(|inner| NodeStatus {
             name: self.profile.name.into(),
             seat: Seat::Validator,
@@ -652,6 +655,7 @@ impl View for Node {
                 Mood::Silent(error) | Mood::Broken(error) => Err(error),
                 Mood::Hanging => pending().await,
                 Mood::Well
+                | Mood::Unaware
                 | Mood::Unwitnessed
                 | Mood::Ahead
                 | Mood::Busy

@@ -33,6 +33,8 @@ pub enum Mood {
     Strict,
     /// It can say nothing about a record.
     Silent(ViewError),
+    /// It cannot say how it is.
+    Unaware,
     /// It never answers what is asked about a record.
     Hanging,
     /// Every read fails.

@@ -119,6 +119,15 @@ fn damage_to_the_auditor_s_own_files_is_not_laid_at_the_ledger_s_door() {
 }
 
 #[test]
+fn a_verdict_does_not_wait_for_the_node_s_word_on_itself() {
+    let memory = group();
+    let desk = Desk::new(&serve(&memory), june);
+    memory.feel(Mood::Unaware);
+    let done = desk.must(&format!("verify ledger --anchor {}", memory.id()));
+    assert!(done.data.contains("VERIFIED") && done.data.contains("does not say which it holds"), "{done:?}");
+}
+
+#[test]
 fn a_log_that_is_shorter_than_it_was_is_not_taken_for_the_ledger() {
     let (desk, _) = desk();
     desk.must("verify ledger");

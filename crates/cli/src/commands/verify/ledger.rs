@@ -92,7 +92,8 @@ pub fn run(request: ReplayRequest<'_>, session: &Session<'_>, screen: &mut Scree
     let remote = request.from.map(|url| session.remote.another(url)).transpose()?;
     let remote = remote.as_ref().unwrap_or(&session.remote);
     let (replayed, anchor, seen) = verify(remote, request, session, screen)?;
-    let held = remote.ask(async |client| client.status().await)?.documents;
+    // The verdict stands, whatever has become of the node since.
+    let held = remote.ask(async |client| client.status().await).ok().and_then(|status| status.documents);
     verdict::show((Exit::Done, &verified(&replayed, held.as_ref())), anchor, &NOT_CHECKED, screen)?;
     seen.keep(&replayed.signed, screen)?;
     screen.done("plenary records list")
@@ -136,7 +137,7 @@ fn verified(Replayed { counts, signed, unsigned, known, memory }: &Replayed, hel
     let (head, SignedHead { checkpoint, .. }) = (memory.head, signed);
     let signed: Vec<String> = checkpoint.cosignatures.iter().map(|it| it.name.to_string()).collect();
     let held = held.map_or_else(
-        || "the node has not counted yet which it holds".to_owned(),
+        || "the node does not say which it holds".to_owned(),
         |DocumentCounts { held, missing, erased, .. }| {
             format!("the node says that it holds {held}, misses {missing} and has erased {erased}")
         },
