@@ -1,7 +1,7 @@
 //! Files as this program reads and writes them: no further than a limit, and never half.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     ffi::OsString,
     fs::{self, File, OpenOptions},
     io::{self, Read as _, Write as _},
@@ -47,6 +47,15 @@ pub fn named(folder: &Path, name: &str) -> PathBuf {
         let exact = found.join(part);
         if exact.exists() { exact } else { others().map_or(exact, |other| found.join(other)) }
     })
+}
+
+/// What is in a folder, by name; nothing if there is no such folder.
+pub fn entries(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
+    let read = || fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<BTreeSet<_>>>();
+    match read().map_err(|error| Problem::file(folder, error)) {
+        Err(Problem::FileMissing { .. }) => Ok(Vec::new()),
+        paths => paths.map(Vec::from_iter),
+    }
 }
 
 /// Reads a file of `limit` bytes at most, and leaves the error to the caller.

@@ -14,7 +14,7 @@ use plenary_input::error::InputError;
 use plenary_node::{
     config::ConfigError,
     error::NodeError,
-    home::{HomeError, journal::JournalFileError, keyfile::KeyFileError},
+    home::{BrokenLink, HomeError, journal::JournalFileError, keyfile::KeyFileError},
     operations::backup::BackupError,
 };
 use plenary_procedure::meeting::attendee::ListedError;
@@ -61,6 +61,9 @@ pub enum Problem {
         /// The file.
         path: PathBuf,
     },
+    /// A file may well exist, and is out of reach.
+    #[error("there is no such file")]
+    FileAway(BrokenLink),
     /// A file cannot be read or written.
     #[error("the file cannot be used")]
     File {
@@ -283,7 +286,7 @@ impl Problem {
         let path = path.into();
         let kind = error.kind();
         if kind == io::ErrorKind::NotFound {
-            Self::FileMissing { path }
+            BrokenLink::on_the_way_to(&path).map_or(Self::FileMissing { path }, Self::FileAway)
         } else if kind == io::ErrorKind::AlreadyExists {
             Self::FileExists { path }
         } else {
@@ -306,7 +309,7 @@ impl Problem {
             Self::LocalNode(error) => exits::of_node(error),
             Self::Key(KeyProblem::Exists { .. }) | Self::FileExists { .. } | Self::Taken { .. } => Exit::Conflict,
             Self::Key(_) | Self::File { .. } => Exit::Key,
-            Self::FileMissing { .. } | Self::NotFound { .. } => Exit::NotFound,
+            Self::FileMissing { .. } | Self::FileAway(_) | Self::NotFound { .. } => Exit::NotFound,
             Self::Node(ClientError::Address(_)) => Exit::Configuration,
             Self::Node(ClientError::Unsigned { .. }) => Exit::Key,
             Self::Node(ClientError::Refused { code, data }) => Exit::of_fault(*code, data),
@@ -397,6 +400,7 @@ impl Problem {
                 Explanation::new(problem.cause(), "set XDG_DATA_HOME to a lasting folder that you can write to")
             }
             Self::FileMissing { path } => Explanation::new(path.display().to_string(), "check the path"),
+            Self::FileAway(broken) => Explanation::new(broken.to_string(), BrokenLink::REMEDY),
             Self::FileExists { path } => {
                 Explanation::new(path.display().to_string(), "give another path, or move that file away")
             }

@@ -3,15 +3,17 @@
 //! An anchor is the leaf hash of a ledger's genesis line, `sha256:…`, or a file
 //! that holds either. `~/.config/plenary/anchors` holds one such file for each ledger.
 
-use std::{
-    fs,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
 use plenary_core::{Digest, Genesis, Name};
 use plenary_input::saved;
 
-use crate::{args::values::parse, client::machine::Machine, files::read_text, problem::Problem};
+use crate::{
+    args::values::parse,
+    client::machine::Machine,
+    files::{entries, read_text},
+    problem::Problem,
+};
 
 /// The largest anchor file, in bytes: a genesis line.
 const BYTES_MAX: usize = 65_536;
@@ -59,17 +61,20 @@ pub fn admit(ledger: Digest, machine: &Machine) -> Result<(), Problem> {
 }
 
 fn trusted(machine: &Machine) -> Result<Vec<Digest>, Problem> {
-    paths(machine).iter().map(|path| read(path)).collect()
+    paths(machine)?.iter().map(|path| read(path)).collect()
 }
 
-/// The anchor files, by name.
-pub fn paths(machine: &Machine) -> Vec<PathBuf> {
-    let entries = machine.config().ok().and_then(|config| fs::read_dir(config.join("anchors")).ok());
-    let mut paths: Vec<_> = entries.into_iter().flatten().filter_map(Result::ok).map(|entry| entry.path()).collect();
-    paths.retain(|path| path.is_file() && path.extension().is_none_or(|it| it != "part"));
+/// The anchor files, by name. What cannot be looked at is an error: without anchors, any ledger is signed for.
+pub fn paths(machine: &Machine) -> Result<Vec<PathBuf>, Problem> {
+    let Ok(folder) = machine.config().map(|config| config.join("anchors")) else { return Ok(Vec::new()) };
+    if folder.is_file() {
+        let what = format!("{} is a file, and not the folder of trust anchors", folder.display());
+        return Err(Problem::usage(what, "give it another name; then plenary anchor add NAME FILE"));
+    }
+    let mut paths = entries(&folder)?;
+    paths.retain(|path| !path.is_dir() && path.extension().is_none_or(|it| it != "part"));
     paths.retain(|path| !path.file_name().and_then(|name| name.to_str()).is_some_and(saved::is_clutter));
-    paths.sort();
-    paths
+    Ok(paths)
 }
 
 /// The anchor file of a ledger with this name.
@@ -94,7 +99,7 @@ pub fn read(path: &Path) -> Result<Digest, Problem> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
+    use std::{collections::BTreeMap, fs};
 
     use plenary_core::Moment;
 

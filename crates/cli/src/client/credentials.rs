@@ -37,14 +37,10 @@ impl Credentials {
         let folder = self.home.as_ref().ok_or(Problem::NoHome)?.join(".ssh");
         let of_group = self.group.as_ref().map(|group| format!("plenary_{group}_ed25519"));
         let names = of_group.into_iter().chain(["plenary_ed25519".to_owned(), "id_ed25519".to_owned()]);
-        let mut path = folder.join("plenary_ed25519");
-        for name in names {
-            path = folder.join(name);
-            if path.exists() {
-                break;
-            }
-        }
-        KeyFile::open(&path)
+        // One that is out of reach is still the one that is meant.
+        let mut paths = names.map(|name| folder.join(name));
+        let meant = paths.find(|path| path.symlink_metadata().is_ok());
+        KeyFile::open(&meant.unwrap_or_else(|| folder.join("id_ed25519")))
     }
 
     /// The reader's name as a node expects it: an organisation, or a pid with its group. None if the settings name

@@ -16,6 +16,7 @@ use ed25519_dalek::SigningKey;
 use plenary_core::{MemberKey, record::NAMESPACE, signature};
 use plenary_input::saved;
 use plenary_node::home::{
+    BrokenLink,
     keyfile::{self, KeyFileError},
     openssh::{self, Hold},
 };
@@ -178,11 +179,11 @@ pub fn mode(path: &Path) -> Option<u32> {
 }
 
 fn check_mode(path: &Path) -> Result<(), Problem> {
-    match mode(path) {
-        None => Err(KeyProblem::Missing { path: path.to_path_buf() }.into()),
-        Some(mode) if mode & 0o077 != 0 => Err(KeyProblem::Readable { path: path.to_path_buf(), mode }.into()),
-        Some(_) => Ok(()),
+    let mode = fs::metadata(path).map_err(|error| missing_or(path, error))?.permissions().mode() & 0o7777;
+    if mode & 0o077 != 0 {
+        return Err(KeyProblem::Readable { path: path.to_path_buf(), mode }.into());
     }
+    Ok(())
 }
 
 fn read_text(path: &Path) -> Result<String, Problem> {
@@ -213,7 +214,8 @@ fn create_folder(path: &Path) -> Result<(), Problem> {
 
 fn missing_or(path: &Path, error: io::Error) -> Problem {
     if error.kind() == io::ErrorKind::NotFound {
-        return KeyProblem::Missing { path: path.to_path_buf() }.into();
+        let missing = KeyProblem::Missing { path: path.to_path_buf() };
+        return BrokenLink::on_the_way_to(path).map_or(missing, KeyProblem::Away).into();
     }
     Problem::file(path, error)
 }

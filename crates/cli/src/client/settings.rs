@@ -13,7 +13,7 @@ use std::{
 use plenary_core::Name;
 use plenary_node::{
     config::{self, Outside},
-    home::PACKAGED,
+    home::{BrokenLink, PACKAGED},
 };
 use plenary_procedure::record::Capacity;
 use serde::Deserialize;
@@ -135,7 +135,9 @@ fn read(machine: &Machine) -> Result<File, Problem> {
     };
     match config::read_text(&path) {
         Ok(text) => toml::from_str(&text).map_err(|error| Problem::Settings { path, why: error.to_string() }),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(File::default()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => {
+            BrokenLink::on_the_way_to(&path).map_or_else(|| Ok(File::default()), |it| Err(Problem::FileAway(it)))
+        }
         Err(error) => Err(Problem::Settings { path, why: error.to_string() }),
     }
 }

@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use plenary_core::{Digest, Genesis, Object};
+use plenary_node::home::BrokenLink;
 use plenary_verifier::{page, receipt::FileIdentity};
 use serde_json::json;
 
@@ -97,7 +98,9 @@ fn check(
 ) -> Result<Exit, Problem> {
     let file = document.map(|(file, _)| file);
     let held = match read(folder) {
-        Err(Problem::FileMissing { path }) => return missing(folder, &path, file, screen),
+        Err(Problem::FileMissing { path } | Problem::FileAway(BrokenLink { link: path, .. })) => {
+            return missing(folder, &path, file, screen);
+        }
         held => held?,
     };
     let own = mishap::own_anchor(anchor, folder.path(), session.machine);

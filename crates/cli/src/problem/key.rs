@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use plenary_node::home::BrokenLink;
 use plenary_procedure::{record::RecordType, rules};
 use thiserror::Error;
 
@@ -25,6 +26,9 @@ pub enum KeyProblem {
         /// The file.
         path: PathBuf,
     },
+    /// The key may well exist, and is out of reach.
+    #[error("there is no key file")]
+    Away(BrokenLink),
     /// There is no file where a form or a command names somebody's public key.
     #[error("there is no key file")]
     MissingPublic {
@@ -94,6 +98,7 @@ impl KeyProblem {
             Self::Missing { path } => {
                 Explanation::new(path.display().to_string(), "plenary key new, or give the key with --key FILE")
             }
+            Self::Away(broken) => Explanation::new(broken.to_string(), BrokenLink::REMEDY),
             Self::MissingPublic { path } => Explanation::new(
                 path.display().to_string(),
                 "correct the path, or put the .pub file there that the key's holder has got from plenary key new",

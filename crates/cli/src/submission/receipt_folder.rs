@@ -31,7 +31,7 @@ use plenary_verifier::{
 };
 
 use crate::{
-    files::{make_folder, read_file, replace, replace_all, write_into},
+    files::{entries, make_folder, read_file, replace, replace_all, write_into},
     problem::Problem,
 };
 
@@ -97,7 +97,7 @@ impl ReceiptFolder {
         files.iter().filter_map(|(path, _)| path.parent()).try_for_each(make_folder)?;
         replace_all(&files)?;
         // The receipt that was here may have had more changes of validators.
-        for path in self.halves().filter(|half| files.iter().all(|(path, _)| path != half)) {
+        for path in self.halves()?.into_iter().filter(|half| files.iter().all(|(path, _)| path != half)) {
             fs::remove_file(&path).map_err(|error| Problem::file(&path, error))?;
         }
         // It stays unless it is empty: somebody may keep files of their own in it.
@@ -136,18 +136,19 @@ impl ReceiptFolder {
     /// The changes of validators; a gap among them is a file that is missing.
     pub fn epochs(&self) -> Result<Vec<ProvenEntry>, Problem> {
         let half = |number, kind| self.read(&format!("{EPOCHS}/{number:04}.{kind}"));
-        let changes = self.halves().count().div_ceil(2);
+        let changes = self.halves()?.len().div_ceil(2);
         (1..=changes).map(|number| Ok((half(number, "entry")?, half(number, "proof")?))).collect()
     }
 
     /// The files of the changes of validators, two for each.
-    fn halves(&self) -> impl Iterator<Item = PathBuf> {
+    fn halves(&self) -> Result<Vec<PathBuf>, Problem> {
         let is_half = |name: &str| {
             let number = name.strip_suffix(".entry").or_else(|| name.strip_suffix(".proof"));
             number.is_some_and(|number| number.len() == 4 && number.bytes().all(|digit| digit.is_ascii_digit()))
         };
-        let files = fs::read_dir(self.0.join(EPOCHS)).into_iter().flatten().flatten();
-        files.filter(move |file| file.file_name().to_str().is_some_and(is_half)).map(|file| file.path())
+        let mut files = entries(&self.0.join(EPOCHS))?;
+        files.retain(|file| file.file_name().and_then(|name| name.to_str()).is_some_and(is_half));
+        Ok(files)
     }
 
     /// Unpacks a receipt that came as one archive, as a node's pages give it; none if `bytes` are no such archive.

@@ -19,6 +19,7 @@ mod lists;
 mod members;
 mod mishaps;
 mod nouns;
+mod out_of_reach;
 mod pasted;
 mod programs;
 mod receipts;

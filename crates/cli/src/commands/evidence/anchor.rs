@@ -53,7 +53,7 @@ fn add(name: &str, anchor: &str, machine: &Machine, screen: &mut Screen<'_>) -> 
 
 fn list(machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let mut rows = Vec::new();
-    for path in paths(machine) {
+    for path in paths(machine)? {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         rows.push((name, read(&path)?));
     }

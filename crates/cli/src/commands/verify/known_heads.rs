@@ -6,6 +6,7 @@
 use std::path::{Path, PathBuf};
 
 use plenary_core::Digest;
+use plenary_node::home::BrokenLink;
 
 use crate::{
     client::machine::Machine,
@@ -58,7 +59,12 @@ impl KnownHeads {
             let older = checkpoint_in(path)?.map_or_else(|| text(path.to_path_buf()), Ok)?;
             heads.push(read(&older, format!("in {}", path.display()), path)?);
         }
-        if let Some((kept, path)) = self.kept()?.zip(self.path()) {
+        let kept = match self.kept() {
+            // Other heads may still show a fork; if they do not, `keep` fails.
+            Err(Problem::FileAway(_)) => None,
+            kept => kept?,
+        };
+        if let Some((kept, path)) = kept.zip(self.path()) {
             heads.push(read(&kept, "seen before".to_owned(), &path)?);
         }
         Ok(heads)
@@ -78,6 +84,9 @@ impl KnownHeads {
             screen.warn(&["no head is kept, so a later rewriting will not be found: set HOME or XDG_DATA_HOME".into()]);
             return Ok(());
         };
+        if let Some(broken) = BrokenLink::on_the_way_to(&path).filter(|broken| broken.link == path) {
+            return Err(Problem::FileAway(broken));
+        }
         let made = path.parent().map_or(Ok(()), make_folder);
         let kept = made.and_then(|()| replace(&path, head.checkpoint.to_string().as_bytes()));
         kept.map_err(|problem| Problem::HeadNotKept(Box::new(problem)))?;
