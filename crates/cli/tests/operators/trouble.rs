@@ -85,11 +85,15 @@ fn a_validator_that_has_lost_blocks_fetches_them_and_votes_again() {
     let deleted = || fs::remove_dir_all(node.join("data")).unwrap();
     let on_a_new_disk = || {
         deleted();
-        let (disk, start) = (machine.path("disk"), format!("start --home {}", node.display()));
+        let disk = machine.path("disk");
+        let is_refused = |words: &str| {
+            let done = machine.type_in("testnet start operator-a");
+            assert!(done.code != Some(0) && done.talk.contains(words), "{done:?}");
+        };
         std::os::unix::fs::symlink(&disk, node.join("data")).unwrap();
-        assert!(machine.fails(&start, 4).contains("do: mount its disk"));
+        is_refused("mount its disk");
         fs::create_dir(&disk).unwrap();
-        assert!(machine.fails(&start, 9).contains("plenary node refetch"));
+        is_refused("plenary node refetch");
         machine.must(&format!("node refetch --home {}", node.display()));
     };
     let losses: [&dyn Fn(); 3] = [&cut_short, &deleted, &on_a_new_disk];

@@ -20,7 +20,7 @@ use std::{
 
 use plenary_store::files::{CURRENT, is_of_a_store};
 
-use super::{Home, HomeError, hand_over_all, make_folder, sync_parent};
+use super::{Home, HomeError, hand_over, hand_over_all, make_folder, sync_parent};
 
 const NEW: &str = "ledger.new";
 const REPLACED: &str = "CURRENT.replaced";
@@ -97,6 +97,8 @@ impl Home {
                     renamed => return renamed.map(|()| aside),
                 }
             }
+            // A new disk is root's.
+            hand_over(data)?;
             let aside = numbered(&data.join("ledger"));
             make_folder(&aside)?;
             let begun = [REPLACED, WHOLE].map(OsString::from).into_iter().filter(|name| data.join(name).exists());
