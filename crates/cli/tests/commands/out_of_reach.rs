@@ -61,6 +61,7 @@ fn no_other_key_signs_for_one_that_is_away() {
     for name in [".ssh/plenary_ed25519", ".ssh"] {
         names_the_link(&desk, name, "register 1 --mode remote", Exit::Key);
     }
+    names_the_link(&desk, ".ssh", "key list", Exit::NotFound);
     desk.must("register 1 --mode remote");
 }
 

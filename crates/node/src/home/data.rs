@@ -101,7 +101,8 @@ impl Home {
             hand_over(data)?;
             let aside = numbered(&data.join("ledger"));
             make_folder(&aside)?;
-            let begun = [REPLACED, WHOLE].map(OsString::from).into_iter().filter(|name| data.join(name).exists());
+            // After an interrupted upgrade the new ledger may be the only whole one.
+            let begun = [NEW, WHOLE, REPLACED].map(OsString::from).into_iter().filter(|name| data.join(name).exists());
             files(data)?
                 .into_iter()
                 .chain(begun)
@@ -166,7 +167,7 @@ mod tests {
         let [folder, disk] = [(); 2].map(|()| tempfile::tempdir().unwrap());
         let home = Home::new(folder.path());
         std::os::unix::fs::symlink(disk.path(), home.data()).unwrap();
-        let moved = [CURRENT, "000007.sst", REPLACED, WHOLE];
+        let moved = [CURRENT, "000007.sst", NEW, REPLACED, WHOLE];
         for name in moved.into_iter().chain(["notes.log"]) {
             fs::write(disk.path().join(name), name).unwrap();
         }
@@ -174,6 +175,15 @@ mod tests {
         assert_eq!(moved.map(|name| fs::read_to_string(disk.path().join("ledger.1").join(name)).unwrap()), moved);
         assert!(disk.path().join("notes.log").exists());
         assert!(home.awaits_ledger().unwrap());
+    }
+
+    #[test]
+    fn of_a_store_s_files_the_one_that_opens_it_comes_first() {
+        let folder = tempfile::tempdir().unwrap();
+        let names = ["000003.dbtmp", "000007.sst", "000009.log", CURRENT, "LOG.old.17", "OPTIONS-000005.dbtmp"];
+        names.iter().for_each(|name| fs::write(folder.path().join(name), "").unwrap());
+        let found = files(folder.path()).unwrap();
+        assert_eq!((found.len(), found[0].to_str()), (names.len(), Some(CURRENT)));
     }
 
     #[test]

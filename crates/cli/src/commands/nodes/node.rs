@@ -51,7 +51,7 @@ pub fn run(verb: &NodeVerb, options: &Options, machine: &Machine, screen: &mut S
 /// Puts the ledger aside; keys, journal and documents stay.
 fn refetch(home: &Home, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let is_home = home.genesis().exists() || home.path().join(FILE_NAME).exists();
-    if !is_home || !(home.data().exists() || home.data().is_symlink()) {
+    if !is_home || !home.data().exists() {
         return Err(Problem::not_found(
             format!("there is no ledger in {}", home.data().display()),
             "start the node: it gets the ledger from the others",

@@ -14,6 +14,7 @@ use crate::{
         session::Session,
     },
     exit::Exit,
+    files::entries,
     problem::{KeyProblem, Problem},
     screen::Screen,
     text::table,
@@ -107,13 +108,8 @@ fn describe(key: &KeyFile) -> Value {
 
 fn list(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let folder = session.machine.home()?.join(".ssh");
-    let mut paths: Vec<PathBuf> = match fs::read_dir(&folder) {
-        Ok(entries) => {
-            entries.filter_map(Result::ok).map(|entry| entry.path()).filter(|path| is_candidate(path)).collect()
-        }
-        Err(_) => Vec::new(),
-    };
-    paths.sort();
+    let mut paths = entries(&folder)?;
+    paths.retain(|path| is_candidate(path));
     let mut rows = Vec::new();
     let mut keys = Vec::new();
     for path in paths {
