@@ -13,13 +13,21 @@
 //! at a frame that did not reach the disk whole. That is safe, since no message
 //! that depends on it was sent. But if a later frame shows that it had been
 //! synced, the file is damaged, and a node that went on could contradict itself.
+//!
+//! A proposal's block follows its frame, outside the checksum: the frame has the
+//! block's id, which is a SHA-256 over all of it already. A frame whose block does
+//! not have that id is not whole. A program that expects the block within the
+//! frame finds a sound frame that it cannot read, and so signs nothing.
 
-use plenary_core::{CodecError, Digest, Height, TreeHead, ValidatorKey, codec};
+use std::sync::Arc;
+
+use plenary_core::{Block, CodecError, Digest, Height, TreeHead, ValidatorKey, block::LARGE_BLOCK_BYTES_MAX, codec};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::{
-    message::{Message, Proposal, Vote},
+    limits::VOTE_BYTES_MAX,
+    message::{Message, Proposal, ProposalHead, Vote},
     round::Round,
     wire,
 };
@@ -149,6 +157,17 @@ struct Frame<'a> {
     previous: Digest,
     digest: Digest,
     payload: &'a [u8],
+    /// The rest of the file.
+    behind: &'a [u8],
+}
+
+/// What the frame of a proposal holds.
+#[derive(Serialize, Deserialize)]
+struct Proposed {
+    head: ProposalHead,
+    is_withheld: bool,
+    /// The length of the block behind the frame.
+    block_bytes: usize,
 }
 
 /// The bytes before the first frame of a new journal. The rest of the file is zero.
@@ -177,10 +196,18 @@ pub fn recover(bytes: &[u8], owner: Owner, height: Height) -> Result<Recovered, 
     };
     let mut entries = Vec::new();
     while let Some(frame) = writer.read(bytes, writer.offset).filter(|frame| writer.is_next(frame)) {
-        if !frame.payload.is_empty() {
-            entries.push(Entry::decode(frame.payload).map_err(|_| JournalError::Damaged(frame.sequence))?);
-        }
-        writer.pass(&frame);
+        let damaged = |_| JournalError::Damaged(frame.sequence);
+        let (entry, block_bytes) = match frame.payload {
+            [] => (None, 0),
+            [Entry::PROPOSED, body @ ..] => {
+                let proposed = codec::decode::<VOTE_BYTES_MAX, Proposed>(body).map_err(damaged)?;
+                let Some(entry) = proposed.with_block(frame.behind) else { break };
+                (Some(entry), proposed.block_bytes)
+            }
+            payload => (Some(Entry::decode(payload).map_err(damaged)?), 0),
+        };
+        entries.extend(entry);
+        writer.pass(&frame, block_bytes);
     }
     writer.look_beyond(bytes)?;
     Ok(Recovered { entries, cosigned: slot.cosigned, writer })
@@ -196,7 +223,7 @@ impl Writer {
             self.synced = 0;
             self.previous = Digest::ZERO;
         }
-        self.frame(entry.append_to(vec![0; FRAME_HEAD])?)
+        self.frame(&entry.encode()?, entry.block())
     }
 
     /// The file has been preallocated up to `capacity` bytes.
@@ -208,7 +235,7 @@ impl Writer {
     /// synced: it tells a later recovery what to expect.
     pub fn synced(&mut self) -> Result<Write, JournalError> {
         self.synced = self.sequence;
-        self.frame(vec![0; FRAME_HEAD])
+        self.frame(&[], None)
     }
 
     /// Remembers a cosigned head. The write must be synced before the cosignature is sent.
@@ -220,9 +247,8 @@ impl Writer {
         Ok(Write { offset, bytes: self.slot.encode()? })
     }
 
-    /// Makes a frame of `bytes`, which have room for its head before the payload: that may be a whole block.
-    fn frame(&mut self, mut bytes: Vec<u8>) -> Result<Write, JournalError> {
-        let (room, payload) = bytes.split_at_mut_checked(FRAME_HEAD).ok_or(JournalError::Full)?;
+    /// The next frame, and the block behind it.
+    fn frame(&mut self, payload: &[u8], block: Option<&Block>) -> Result<Write, JournalError> {
         let length = u32::try_from(payload.len()).map_err(|_| JournalError::Full)?;
         let head = [
             FRAME_MAGIC.as_slice(),
@@ -234,7 +260,11 @@ impl Writer {
         ]
         .concat();
         let digest = self.digest(&head, payload);
-        room.iter_mut().zip(head.iter().chain(digest.as_bytes())).for_each(|(place, byte)| *place = *byte);
+        let mut bytes = [head.as_slice(), digest.as_bytes(), payload].concat();
+        if let Some(block) = block {
+            bytes.reserve(block.encoded_len());
+            codec::append::<LARGE_BLOCK_BYTES_MAX, Block>(block, &mut bytes)?;
+        }
         let end = self.offset.saturating_add(aligned(bytes.len()));
         if end > self.capacity {
             return Err(JournalError::Full);
@@ -260,7 +290,7 @@ impl Writer {
         let (synced, tail) = tail.split_first_chunk()?;
         let (previous, tail) = tail.split_first_chunk()?;
         let (digest, tail) = tail.split_first_chunk()?;
-        let payload = tail.get(..usize::try_from(u32::from_le_bytes(*length)).ok()?)?;
+        let (payload, behind) = tail.split_at_checked(usize::try_from(u32::from_le_bytes(*length)).ok()?)?;
         let digest = Digest::from_bytes(*digest);
         let head = rest.get(..FRAME_HEAD.checked_sub(32)?)?;
         (self.digest(head, payload) == digest).then_some(Frame {
@@ -270,6 +300,7 @@ impl Writer {
             previous: Digest::from_bytes(*previous),
             digest,
             payload,
+            behind,
         })
     }
 
@@ -277,8 +308,9 @@ impl Writer {
         (frame.height, frame.sequence, frame.previous) == (self.height, self.sequence, self.previous)
     }
 
-    fn pass(&mut self, frame: &Frame<'_>) {
-        self.offset = self.offset.saturating_add(aligned(FRAME_HEAD.saturating_add(frame.payload.len())));
+    fn pass(&mut self, frame: &Frame<'_>, block_bytes: usize) {
+        let length = FRAME_HEAD.saturating_add(frame.payload.len()).saturating_add(block_bytes);
+        self.offset = self.offset.saturating_add(aligned(length));
         self.sequence = self.sequence.saturating_add(1);
         self.previous = frame.digest;
     }
@@ -317,28 +349,48 @@ impl Slot {
     }
 }
 
+impl Proposed {
+    /// The entry, if `bytes` begin with the very block that the head names.
+    fn with_block(&self, bytes: &[u8]) -> Option<Entry> {
+        let block = Arc::new(Block::decode(bytes.get(..self.block_bytes)?).ok()?);
+        let proposal = Some(Proposal { head: self.head.clone(), block }).filter(Proposal::is_coherent)?;
+        Some(if self.is_withheld { Entry::Withheld(proposal) } else { Entry::Proposal(proposal) })
+    }
+}
+
 impl Entry {
     const VOTE: u8 = 1;
-    const PROPOSAL: u8 = 2;
     const POLKA: u8 = 3;
     const TIMEOUT: u8 = 4;
+    const PROPOSED: u8 = 6;
+    /// Frames with the block inside, as the program of store layout 2 leaves them.
+    const PROPOSAL: u8 = 2;
     const WITHHELD: u8 = 5;
 
-    fn append_to(&self, mut bytes: Vec<u8>) -> Result<Vec<u8>, CodecError> {
-        let (kind, message) = match self {
-            Self::Vote(vote) => (Self::VOTE, Message::Vote(vote.clone())),
-            Self::Proposal(proposal) => (Self::PROPOSAL, Message::Proposal(proposal.clone())),
-            Self::Polka(votes) => (Self::POLKA, Message::Bundle(votes.clone())),
-            Self::Withheld(proposal) => (Self::WITHHELD, Message::Proposal(proposal.clone())),
-            Self::Timeout { round, kind } => {
-                bytes.push(Self::TIMEOUT);
-                return codec::append::<16, (Round, TimeoutKind)>(&(*round, *kind), &mut bytes).map(|()| bytes);
+    /// What its frame holds.
+    fn encode(&self) -> Result<Vec<u8>, CodecError> {
+        let (kind, body) = match self {
+            Self::Vote(vote) => (Self::VOTE, wire::encode(&Message::Vote(vote.clone()))?),
+            Self::Polka(votes) => (Self::POLKA, wire::encode(&Message::Bundle(votes.clone()))?),
+            Self::Timeout { round, kind } => (Self::TIMEOUT, codec::encode::<16, _>(&(*round, *kind))?),
+            Self::Proposal(Proposal { head, block }) | Self::Withheld(Proposal { head, block }) => {
+                let is_withheld = matches!(self, Self::Withheld(_));
+                let proposed = Proposed { head: head.clone(), is_withheld, block_bytes: block.encoded_len() };
+                (Self::PROPOSED, codec::encode::<VOTE_BYTES_MAX, _>(&proposed)?)
             }
         };
-        bytes.push(kind);
-        wire::append(&message, &mut bytes).map(|()| bytes)
+        Ok([&[kind], body.as_slice()].concat())
     }
 
+    /// What follows its frame.
+    fn block(&self) -> Option<&Block> {
+        match self {
+            Self::Proposal(proposal) | Self::Withheld(proposal) => Some(&proposal.block),
+            Self::Vote(_) | Self::Polka(_) | Self::Timeout { .. } => None,
+        }
+    }
+
+    /// Reads a frame that no block follows.
     fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
         let (kind, body) = bytes.split_first().ok_or(CodecError::Malformed)?;
         if *kind == Self::TIMEOUT {

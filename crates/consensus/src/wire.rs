@@ -21,14 +21,8 @@ const DOUBLE_SIGN_RESPONSE: u8 = 6;
 
 /// The bytes of `message`.
 pub fn encode(message: &Message) -> Result<Vec<u8>, CodecError> {
-    let mut bytes = Vec::new();
-    append(message, &mut bytes).map(|()| bytes)
-}
-
-/// The same behind what `bytes` hold already, so that a block is copied once.
-pub(crate) fn append(message: &Message, bytes: &mut Vec<u8>) -> Result<(), CodecError> {
     let (kind, body) = match message {
-        Message::Proposal(proposal) => return append_proposal(proposal, bytes),
+        Message::Proposal(proposal) => return encode_proposal(proposal),
         Message::Vote(vote) => (VOTE, codec::encode::<VOTE_BYTES_MAX, Vote>(vote)?),
         Message::Bundle(votes) => (BUNDLE, codec::encode::<BUNDLE_BYTES_MAX, Vec<Vote>>(votes)?),
         Message::Commit(certificate) => (COMMIT, certificate.encode()?),
@@ -39,9 +33,7 @@ pub(crate) fn append(message: &Message, bytes: &mut Vec<u8>) -> Result<(), Codec
             (DOUBLE_SIGN_RESPONSE, codec::encode::<DOUBLE_SIGN_BYTES_MAX, DoubleSignResponse>(response)?)
         }
     };
-    bytes.push(kind);
-    bytes.extend(body);
-    Ok(())
+    Ok([&[kind], body.as_slice()].concat())
 }
 
 /// Decodes a message, and refuses one that contradicts itself. Signatures are not checked here.
@@ -62,12 +54,12 @@ pub fn decode(bytes: &[u8]) -> Result<Message, CodecError> {
     }
 }
 
-fn append_proposal(proposal: &Proposal, bytes: &mut Vec<u8>) -> Result<(), CodecError> {
+fn encode_proposal(proposal: &Proposal) -> Result<Vec<u8>, CodecError> {
     let head = codec::encode::<VOTE_BYTES_MAX, ProposalHead>(&proposal.head)?;
     let length = u16::try_from(head.len()).map_err(|_| CodecError::Malformed)?;
-    bytes.extend([&[PROPOSAL], length.to_le_bytes().as_slice(), &head].concat());
+    let mut bytes = [&[PROPOSAL], length.to_le_bytes().as_slice(), &head].concat();
     bytes.reserve(proposal.block.encoded_len());
-    codec::append::<LARGE_BLOCK_BYTES_MAX, Block>(&proposal.block, bytes)
+    codec::append::<LARGE_BLOCK_BYTES_MAX, Block>(&proposal.block, &mut bytes).map(|()| bytes)
 }
 
 fn decode_proposal(body: &[u8]) -> Result<Proposal, CodecError> {

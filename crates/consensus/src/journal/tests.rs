@@ -92,6 +92,41 @@ fn a_damaged_synced_part_is_an_error() {
     }
 }
 
+/// Each height overwrites the one before, so a write that is lost may leave a sound block in the place of another.
+#[test]
+fn another_block_does_not_pass_for_the_one_that_was_proposed() {
+    let other = block_on(&genesis(), 1, Moment::from_ms(2_000_000).unwrap(), &[b"b record"]).encode().unwrap();
+    for (unsynced_from, expected) in [(2, Ok(entries()[..2].to_vec())), (3, Err(JournalError::Damaged(2)))] {
+        let (mut file, writes) = written(unsynced_from);
+        let offset = writes[2].offset + writes[2].bytes.len() - other.len();
+        assert!(Block::decode(&file[offset..][..other.len()]).is_ok());
+        put(&mut file, &Write { offset, bytes: other.clone() });
+        assert_eq!(recover(&file, owner(), height(7)).map(|recovered| recovered.entries), expected);
+    }
+}
+
+#[test]
+fn a_height_goes_on_that_was_begun_with_blocks_inside_the_frames() {
+    let [_, _, Entry::Proposal(accepted), Entry::Withheld(withheld), ..] = &entries()[..] else { panic!() };
+    let mut file = new_file();
+    let mut writer = recover(&file, owner(), height(7)).unwrap().writer;
+    for (kind, proposal) in [(2, accepted), (5, withheld)] {
+        let payload = [vec![kind], wire::encode(&Message::Proposal(proposal.clone())).unwrap()].concat();
+        put(&mut file, &writer.frame(&payload, None).unwrap());
+    }
+    let mut writer = recover(&file, owner(), height(7)).unwrap().writer;
+    entries().iter().for_each(|entry| put(&mut file, &writer.append(height(7), entry).unwrap()));
+    assert_eq!(recover(&file, owner(), height(7)).unwrap().entries, [&entries()[2..4], &entries()].concat());
+}
+
+#[test]
+fn a_frame_of_an_unknown_kind_is_not_taken_for_the_end() {
+    let (mut file, _) = written(6);
+    let mut writer = recover(&file, owner(), height(7)).unwrap().writer;
+    put(&mut file, &writer.frame(&[99], None).unwrap());
+    assert_eq!(recover(&file, owner(), height(7)).map(drop), Err(JournalError::Damaged(6)));
+}
+
 #[test]
 fn the_note_of_a_sync_guards_the_last_batch() {
     let mut file = new_file();
