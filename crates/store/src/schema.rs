@@ -9,7 +9,7 @@ use plenary_core::{Digest, Height, Subject};
 
 /// The layout that this version reads and writes. Whoever changes what is kept where gives it the next number:
 /// then a ledger of an earlier layout is made anew from its log (`earlier`).
-pub(crate) const LAYOUT: u64 = 6;
+pub(crate) const LAYOUT: u64 = 7;
 
 /// The first layout whose log this version reads.
 pub(crate) const FIRST_LAYOUT: u64 = 2;
@@ -22,7 +22,7 @@ pub(crate) fn version() -> String {
 
 /// A column of the database.
 ///
-/// What no log tells is the same in every layout, name, keys, values and checksums: `Entries` itself,
+/// What no log tells is read alike in every layout, name, keys, values and checksums: `Entries` itself,
 /// `Certificates`, `Checkpoints`, `Evidence`, and in `Meta` the layout, the version and the genesis line.
 /// A log without packs, as layouts before the fifth have it, is read as one of small blocks.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]

@@ -1,10 +1,11 @@
 //! Values as they are stored: the bytes and their checksum.
 //!
-//! The checksum is the first eight bytes of SHA-256 over the column, the key
-//! and the value, so that a flipped bit and a value under another key are
-//! both seen. SHA-256 is here already and takes some 150 ns for a node; a
-//! CRC-32C would be faster, but with four bytes one damage in 2^32 passes.
-//! It is no defence against a person who can write to the disk: the trees are.
+//! The checksum has eight bytes and covers the column, the key and the value, so
+//! that a flipped bit and a value under another key are both seen; with the four
+//! of a CRC-32C one damage in 2^32 would pass. It is XXH3. The beginning of a SHA-256
+//! is written in `Meta`, which every version must be able to read, and is taken in
+//! all columns that are read of an earlier layout.
+//! Neither is a defence against a person who can write to the disk: the trees are.
 
 use std::{
     collections::VecDeque,
@@ -16,11 +17,12 @@ use plenary_procedure::{
     execute::{Head, Slot},
     state::SubjectState,
 };
+use twox_hash::XxHash3_64;
 
 use crate::{
     error::{Error, Fault},
     page::{Fate, Mention},
-    schema::Key,
+    schema::{Column, Key},
 };
 
 const DOMAIN: &[u8] = b"plenary/store/v1";
@@ -31,18 +33,25 @@ const CHECKSUM_BYTES: usize = 8;
 pub(crate) fn with_checksum(key: &Key, value: &[u8], bytes: &mut Vec<u8>) {
     bytes.clear();
     bytes.extend_from_slice(value);
-    bytes.extend_from_slice(&checksum(key, value));
+    bytes.extend(if key.column() == Column::Meta { sha256(key, value) } else { xxh3(key, value) });
 }
 
 /// The value that was stored under `key`, if it still is what it was.
 pub(crate) fn checked<'a>(key: &Key, stored: &'a [u8]) -> Result<&'a [u8], Error> {
     match stored.split_last_chunk::<CHECKSUM_BYTES>() {
-        Some((value, found)) if *found == checksum(key, value) => Ok(value),
+        Some((value, found)) if *found == xxh3(key, value) => Ok(value),
+        Some((value, found)) if Column::LASTING.contains(&key.column()) && *found == sha256(key, value) => Ok(value),
         Some(_) | None => Err(Error::corrupt(key, Fault::Checksum)),
     }
 }
 
-fn checksum(key: &Key, value: &[u8]) -> [u8; CHECKSUM_BYTES] {
+fn xxh3(key: &Key, value: &[u8]) -> [u8; CHECKSUM_BYTES] {
+    // The sum of each part is the seed of the next.
+    let parts = [key.column().name().as_bytes(), key.bytes(), value];
+    parts.into_iter().fold(0, XxHash3_64::oneshot_with_seed).to_be_bytes()
+}
+
+fn sha256(key: &Key, value: &[u8]) -> [u8; CHECKSUM_BYTES] {
     // Names end with a zero byte and keys come with their length, so that no
     // two places have the same input.
     let name = key.column().name().as_bytes();
@@ -167,7 +176,6 @@ mod tests {
     use plenary_procedure::state::ContributionRegister;
 
     use super::*;
-    use crate::schema::Column;
 
     fn with_checksum(key: &Key, value: &[u8]) -> Vec<u8> {
         let mut stored = b"of the value before".to_vec();
@@ -177,25 +185,42 @@ mod tests {
 
     #[test]
     fn a_flipped_bit_is_seen() {
-        let key = Key::entry(7);
-        let stored = with_checksum(&key, b"value");
-        assert_eq!(checked(&key, &stored), Ok(b"value".as_slice()));
-        let fault =
-            Err(Error::Corrupt { column: Column::Entries, key: "0000000000000007".into(), fault: Fault::Checksum });
-        for bit in 0..stored.len() * 8 {
-            let mut altered = stored.clone();
-            altered[bit / 8] ^= 1 << (bit % 8);
-            assert_eq!(checked(&key, &altered), fault, "bit {bit}");
+        // XXH3 takes another way for each of these lengths.
+        for value in [0, 3, 8, 16, 128, 240, 1_100].map(|length| vec![b'v'; length]) {
+            for column in [Column::Meta, Column::Entries, Column::Blocks] {
+                let key = Key::found(column, &7_u64.to_be_bytes());
+                let stored = with_checksum(&key, &value);
+                assert_eq!(checked(&key, &stored), Ok(value.as_slice()));
+                let fault = Err(Error::corrupt(&key, Fault::Checksum));
+                for bit in 0..stored.len() * 8 {
+                    let mut altered = stored.clone();
+                    altered[bit / 8] ^= 1 << (bit % 8);
+                    assert_eq!(checked(&key, &altered), fault, "bit {bit}");
+                }
+                assert_eq!(checked(&key, &stored[..7]), fault);
+                assert_eq!(checked(&key, &[]), fault);
+            }
         }
-        assert_eq!(checked(&key, &stored[..7]), fault);
-        assert_eq!(checked(&key, &[]), fault);
     }
 
     #[test]
     fn a_value_belongs_to_its_key_and_column() {
-        let stored = with_checksum(&Key::entry(7), b"value");
-        assert!(checked(&Key::entry(8), &stored).is_err());
-        assert!(checked(&Key::checkpoint(7), &stored).is_err());
+        let keys = Column::ALL.map(|column| [b"7", b"8"].map(|key| Key::found(column, key)));
+        for key in keys.as_flattened() {
+            let stored = with_checksum(key, b"value");
+            assert_eq!(Vec::from_iter(keys.as_flattened().iter().filter(|it| checked(it, &stored).is_ok())), [key]);
+        }
+    }
+
+    /// As Python's `hashlib` and `xxhash` compute them. With others, no stored ledger would open.
+    #[test]
+    fn checksums_are_those_of_the_layout() {
+        let (value, key) = ([b'v'; 300].as_slice(), |column| Key::found(column, b"key"));
+        let stored = |sum: u64| [value, &sum.to_be_bytes()].concat();
+        assert_eq!(with_checksum(&key(Column::Meta), value), stored(0x5975_1775_7520_b1a6));
+        assert_eq!(with_checksum(&key(Column::Entries), value), stored(0x0e6a_305a_5c30_5ca7));
+        let of_an_earlier_layout = stored(0x96d7_ca9f_91a7_6d91);
+        assert_eq!(checked(&key(Column::Entries), &of_an_earlier_layout), Ok(value));
     }
 
     #[test]
