@@ -9,19 +9,22 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use plenary_core::{BlockId, Digest, Subject, record::id_of};
+use plenary_core::{BlockId, Digest, NodeId, Subject, record::id_of};
 use plenary_procedure::{
     execute::{Delta, ReadEntry, Slot},
     state::SubjectState,
 };
 
-use crate::value::StoredSubject;
+use crate::{schema::Column, value::StoredSubject};
 
 /// What the subjects that have come in may weigh before all are forgotten: enough for 10,000 participants.
 const BYTES_MAX: usize = 12 << 20;
 
 /// The same for entries: those of the rule sets, which every record cites, and what a few others refer to.
 const ENTRIES_MAX: usize = 32;
+
+/// The same for nodes of the trees: each block needs those beside the paths of the same slots, and at the right edges.
+const NODES_MAX: usize = 16_384;
 
 pub(crate) struct Cache(Mutex<Memory>);
 
@@ -32,12 +35,14 @@ struct Memory {
     bytes: usize,
     /// By their indexes, each with its record's id; they never change.
     entries: BTreeMap<u64, (Digest, Arc<ReadEntry>)>,
+    /// By the column of their tree; those of the log never change.
+    nodes: BTreeMap<(Column, NodeId), Digest>,
 }
 
 impl Cache {
     pub(crate) fn new(after: BlockId) -> Self {
-        let (subjects, entries) = Default::default();
-        Self(Mutex::new(Memory { after, subjects, bytes: 0, entries }))
+        let (subjects, entries, nodes) = Default::default();
+        Self(Mutex::new(Memory { after, subjects, bytes: 0, entries, nodes }))
     }
 
     /// The state of `subject` after `block`; `read` gets it from the disk, with its encoded length.
@@ -73,6 +78,25 @@ impl Cache {
         known.map_or_else(read, Ok)
     }
 
+    /// A node of a tree after `block`; `read` folds it from what is on the disk.
+    pub(crate) fn node<E>(
+        &self,
+        (block, node): (BlockId, (Column, NodeId)),
+        read: impl FnOnce() -> Result<Option<Digest>, E>,
+    ) -> Result<Option<Digest>, E> {
+        if let Some(known) = self.after(block).and_then(|memory| memory.nodes.get(&node).copied()) {
+            return Ok(Some(known));
+        }
+        let found = read()?;
+        if let Some((hash, mut memory)) = found.zip(self.after(block)) {
+            if NODES_MAX <= memory.nodes.len() {
+                memory.nodes.clear();
+            }
+            memory.nodes.insert(node, hash);
+        }
+        Ok(found)
+    }
+
     /// Where the record `id` stands, if its entry is here.
     pub(crate) fn record_index(&self, id: &Digest) -> Option<u64> {
         self.lock().entries.iter().find(|(_, (of, _))| of == id).map(|(index, _)| *index)
@@ -101,6 +125,9 @@ impl Cache {
         let mut memory = self.lock();
         for subject in delta.slots.keys() {
             memory.subjects.remove(subject);
+        }
+        for node in delta.slot_nodes.keys() {
+            memory.nodes.remove(&(Column::SlotNodes, *node));
         }
         memory.after = delta.head.block;
     }

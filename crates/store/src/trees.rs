@@ -22,7 +22,7 @@ const WIDTH: u64 = 1 << LEVELS;
 /// The stored nodes of one tree.
 pub(crate) struct StoredTree<'a> {
     reader: &'a Reader<'a>,
-    column: Column,
+    pub(crate) column: Column,
 }
 
 impl<'a> StoredTree<'a> {

@@ -43,8 +43,10 @@ impl Store {
     /// Reads everything and recomputes what can be recomputed, or names the
     /// first value that is wrong. Blocks may be committed meanwhile.
     pub fn verify(&self) -> Result<Verified, Error> {
-        let view = self.view()?;
-        let mut walk = Walk::new(&view, self.ledger())?;
+        // Such a view has no cache, which could hide what is on the disk.
+        let pinned = self.pin()?;
+        let view = pinned.view();
+        let mut walk = Walk::new(view, self.ledger())?;
         let mut height = Some(Height::GENESIS);
         while let Some(now) = height.filter(|height| *height <= view.head().height) {
             walk.block(now)?;

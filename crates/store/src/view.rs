@@ -2,7 +2,7 @@
 
 use std::{ops::Range, sync::Arc};
 
-use plenary_core::{Block, Digest, Header, Height, RecordEntry, Seal, Subject, TreeHead, TreeNodes, merkle};
+use plenary_core::{Block, Digest, Header, Height, NodeId, RecordEntry, Seal, Subject, TreeHead, TreeNodes, merkle};
 use plenary_procedure::{
     execute::{Base, Head, ReadEntry, Slot},
     state::SubjectState,
@@ -314,6 +314,13 @@ impl<'a> View<'a> {
         }
         Ok(())
     }
+
+    /// A node that executing a block asks for.
+    fn node(&self, tree: &StoredTree<'_>, id: NodeId) -> Result<Option<Digest>, Error> {
+        self.reader.check_usable()?;
+        let read = || tree.node(id.level, id.index);
+        self.cache.map_or_else(read, |cache| cache.node((self.head.block, (tree.column, id)), read))
+    }
 }
 
 impl Base for View<'_> {
@@ -367,11 +374,11 @@ impl Base for View<'_> {
     }
 
     fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        StoredTree::log(&self.reader).node(level, index)
+        self.node(&StoredTree::log(&self.reader), NodeId { level, index })
     }
 
     fn slot_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Error> {
-        StoredTree::slots(&self.reader).node(level, index)
+        self.node(&StoredTree::slots(&self.reader), NodeId { level, index })
     }
 }
 

@@ -158,6 +158,26 @@ fn a_view_does_not_move() {
 }
 
 #[test]
+fn each_view_has_its_own_nodes_whichever_read_them_first() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    let mut views = Vec::new();
+    for _ in 0..3 {
+        let (_, delta) = commit(&store, &[&[MEETING], &[GROUP]]);
+        views.push((store.view().unwrap(), delta));
+        for (view, delta) in views.iter().chain(&views) {
+            for (id, hash) in &delta.slot_nodes {
+                assert_eq!(view.slot_node(id.level, id.index), Ok(Some(*hash)));
+            }
+            for (id, hash) in &delta.log_nodes {
+                assert_eq!(view.log_node(id.level, id.index), Ok(Some(*hash)));
+            }
+            assert_eq!(view.log_node(0, delta.head.log.size), Ok(None));
+        }
+    }
+}
+
+#[test]
 fn what_is_read_while_blocks_are_committed_fits_together() {
     let directory = tempdir().unwrap();
     let store = found(&directory.path().join("ledger"));
