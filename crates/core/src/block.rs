@@ -155,7 +155,7 @@ impl Block {
     /// The digest of `records` that a header carries: of the domain and the
     /// SHA-256 of each file in turn.
     pub fn digest_of<R: AsRef<[u8]>>(records: &[R]) -> Digest {
-        Self::digest_of_files(records.iter().map(|record| Digest::of(record.as_ref())))
+        Self::digest_of_files(Digest::of_each(&[], records.iter().map(R::as_ref)))
     }
 
     /// The same from the SHA-256 of each file.

@@ -1,5 +1,7 @@
 //! SHA-256 digests, always with the domain that they belong to.
 
+#[cfg(feature = "lanes")]
+mod lanes;
 mod sha256;
 
 use std::{
@@ -39,6 +41,16 @@ impl Digest {
             hasher.update(part);
         }
         Self(hasher.finish())
+    }
+
+    /// The digest of each message behind `prefix`. Many are hashed side by side, in a fraction of the time.
+    pub(crate) fn of_each<'a>(prefix: &[u8], messages: impl IntoIterator<Item = &'a [u8]>) -> Vec<Self> {
+        let messages = Vec::from_iter(messages);
+        #[cfg(feature = "lanes")]
+        if let Some(digests) = lanes::digests(prefix, &messages) {
+            return digests.into_iter().map(Self).collect();
+        }
+        messages.into_iter().map(|message| Self::of_parts(&[prefix, message])).collect()
     }
 
     /// The SHA-256 of the first `length` of `bytes` and that of all of them, in one pass.
@@ -138,6 +150,22 @@ impl fmt::Debug for Digest {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn many_messages_have_the_digests_that_each_has_alone() {
+        let bytes = Vec::from_iter((0..2_200_u16).flat_map(|number| Digest::of(&number.to_be_bytes()).0));
+        // Lengths that are equal, that differ a little, and that differ by many blocks.
+        for (least, spread) in [(0, 1), (55, 1), (64, 1), (1_000, 1), (0, 200), (900, 70), (0, 66_000)] {
+            let message = |number: usize| &bytes[number..][..least + number * number * 131 % spread];
+            for prefix in [[].as_slice(), &[0]] {
+                let alone = Vec::from_iter((0..70).map(|number| Digest::of_parts(&[prefix, message(number)])));
+                for count in 0..=alone.len() {
+                    let together = Digest::of_each(prefix, (0..count).map(message));
+                    assert_eq!(together, alone[..count], "{count} from {least} bytes on");
+                }
+            }
+        }
+    }
 
     #[test]
     fn text_is_the_inverse_of_parsing() {

@@ -50,7 +50,7 @@ pub use self::{
     record::{
         Name, Record, RecordError, RecordFile, Signer, VerifiedRecord,
         partial::{PartialError, PartialRecord},
-        raw::{Heading, RawRecord},
+        raw::{Heading, RawRecord, UnreadRecord},
     },
     seat::{SeatKeys, SeatSecrets},
     signature::{MemberKey, Signature, SignatureError, passkey::Passkey},

@@ -46,6 +46,10 @@ use crate::{block::TreeHead, hash::Digest};
 /// The longest path: a tree of less than 2^53 entries has so many levels.
 pub const PATH_LENGTH_MAX: usize = 53;
 
+/// What is hashed before an entry, and before the hashes of two subtrees.
+const LEAF: &[u8] = &[0];
+const NODE: &[u8] = &[1];
+
 /// Where a node stands: it covers the leaves from `index * 2^level` on, `2^level` of them.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub struct NodeId {
@@ -169,20 +173,15 @@ impl<N: TreeNodes> Tree<N> {
     pub fn append_all(&mut self, leaves: Vec<Digest>) -> Result<(), TreeError<N::Error>> {
         let size = u64::try_from(leaves.len()).ok().and_then(|more| self.size.checked_add(more));
         let size = size.ok_or(TreeError::Full)?;
-        let mut new = Vec::with_capacity(leaves.len().saturating_mul(2));
-        let (mut first, mut hashes) = (NodeId { level: 0, index: self.size }, leaves);
-        while !hashes.is_empty() {
-            let ids = (first.index..at_level(size, first.level)).map(|index| NodeId { index, ..first });
-            new.extend(ids.zip(hashes.iter().copied()));
-            if first.index & 1 == 1 {
-                hashes.insert(0, stored(self, NodeId { index: first.index ^ 1, ..first })?);
-            }
-            hashes = hashes.as_chunks().0.iter().map(|[left, right]| node_hash(left, right)).collect();
-            first = NodeId { level: first.level.saturating_add(1), index: first.index >> 1 };
+        self.put((self.size..size).zip(leaves).collect(), size)
+    }
+
+    /// Puts other hashes in the places of many leaves; an ancestor that they share is hashed once.
+    pub fn update_all(&mut self, leaves: BTreeMap<u64, Digest>) -> Result<(), TreeError<N::Error>> {
+        match leaves.range(self.size..).next() {
+            Some((index, _)) => Err(TreeError::Index { index: *index, size: self.size }),
+            None => self.put(Vec::from_iter(leaves), self.size),
         }
-        self.changes.append(&mut Nodes::from_iter(new));
-        self.size = size;
-        Ok(())
     }
 
     /// Puts another hash in the place of leaf `index`.
@@ -213,6 +212,32 @@ impl<N: TreeNodes> Tree<N> {
     /// Gives up the tree for the nodes that are new or differ from the base.
     pub fn into_changes(self) -> Nodes {
         self.changes
+    }
+
+    /// Makes this a tree of `size` with these leaves, which are in the order of their indexes.
+    fn put(&mut self, leaves: Vec<(u64, Digest)>, size: u64) -> Result<(), TreeError<N::Error>> {
+        let mut new = Vec::with_capacity(leaves.len().saturating_mul(2));
+        let (mut level, mut changed) = (0_u8, leaves);
+        while !changed.is_empty() {
+            let id = |index| NodeId { level, index };
+            new.extend(changed.iter().map(|(index, hash)| (id(*index), *hash)));
+            let (mut parents, mut children) = (Vec::new(), Vec::new());
+            let mut nodes = changed.into_iter().filter(|(index, _)| is_complete(id(index | 1), size)).peekable();
+            while let Some((index, hash)) = nodes.next() {
+                let sibling = match nodes.next_if(|(next, _)| *next == index ^ 1) {
+                    Some((_, changed)) => changed,
+                    None => stored(self, id(index ^ 1))?,
+                };
+                let pair = if index & 1 == 0 { [hash, sibling] } else { [sibling, hash] };
+                children.push(pair.map(|hash| *hash.as_bytes()));
+                parents.push(index >> 1);
+            }
+            let hashes = Digest::of_each(NODE, children.iter().map(|pair| pair.as_flattened()));
+            (level, changed) = (level.saturating_add(1), parents.into_iter().zip(hashes).collect());
+        }
+        self.changes.append(&mut Nodes::from_iter(new));
+        self.size = size;
+        Ok(())
     }
 
     /// The leaf and those of its ancestors that are complete in a tree of `size`.
@@ -260,12 +285,17 @@ impl TreeNodes for Nodes {
 
 /// The hash of a leaf: of a zero byte and the entry.
 pub fn leaf_hash(entry: &[u8]) -> Digest {
-    Digest::of_parts(&[&[0], entry])
+    Digest::of_parts(&[LEAF, entry])
+}
+
+/// The same of each of many entries.
+pub fn leaf_hashes<E: AsRef<[u8]>>(entries: &[E]) -> Vec<Digest> {
+    Digest::of_each(LEAF, entries.iter().map(E::as_ref))
 }
 
 /// The hash of two subtrees: of a one byte and their hashes.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
-    Digest::of_parts(&[&[1], left.as_bytes(), right.as_bytes()])
+    Digest::of_parts(&[NODE, left.as_bytes(), right.as_bytes()])
 }
 
 /// The root of the first `size` leaves.

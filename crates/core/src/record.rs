@@ -361,6 +361,11 @@ pub fn id_of(file: &[u8]) -> Digest {
     Digest::of(line_of(file))
 }
 
+/// The same of each of many.
+pub fn ids_of<F: AsRef<[u8]>>(files: &[F]) -> Vec<Digest> {
+    Digest::of_each(&[], files.iter().map(|file| line_of(file.as_ref())))
+}
+
 /// The type that a record file states, without reading the rest of it; none if it is no record's.
 ///
 /// Its first line is canonical JSON, so `type` and `v` are the last fields.

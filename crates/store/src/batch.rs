@@ -8,7 +8,7 @@
 use std::collections::HashMap;
 
 use plenary_core::{
-    Block, Digest, Height, NodeId, Nodes, Outcome, RecordEntry, TreeHead, TreeNodes, merkle, record::id_of,
+    Block, Digest, Height, NodeId, Nodes, Outcome, RecordEntry, TreeHead, TreeNodes, merkle, record::ids_of,
 };
 use plenary_procedure::execute::{self, Delta, Head, Ledger};
 
@@ -134,9 +134,9 @@ fn subjects(delta: &Delta, mut touched: Touched<'_>, changes: &mut Vec<Change<'_
     const STATES: &str = "its states are not those of its slots' subjects";
     let mut begun = Vec::new();
     let mut states = delta.states.iter();
-    for (subject, slot) in &delta.slots {
-        let leaf = delta.slot_nodes.get(&NodeId { level: 0, index: slot.index });
-        if leaf != Some(&merkle::leaf_hash(&slot.chain.slot_leaf(subject))) {
+    let texts = Vec::from_iter(delta.slots.iter().map(|(subject, slot)| slot.chain.slot_leaf(subject)));
+    for ((subject, slot), leaf) in delta.slots.iter().zip(merkle::leaf_hashes(&texts)) {
+        if delta.slot_nodes.get(&NodeId { level: 0, index: slot.index }) != Some(&leaf) {
             return Err("a slot is not the leaf that it should be");
         }
         let indexes = touched.remove(subject.as_str()).ok_or(LENGTH)?;
@@ -166,7 +166,7 @@ fn subjects(delta: &Delta, mut touched: Touched<'_>, changes: &mut Vec<Change<'_
     if states.next().is_none() { Ok(()) } else { Err(STATES) }
 }
 
-/// Checks each new entry while it is in the processor's cache.
+/// Checks each new entry, and finds its subjects.
 fn read_entries(delta: &Delta) -> Checked<Touched<'_>> {
     const RECORDS: &str = "its records are not those of the new entries";
     let mut touched = Touched::with_capacity(delta.slots.len());
@@ -175,14 +175,15 @@ fn read_entries(delta: &Delta) -> Checked<Touched<'_>> {
         touched.extend(delta.slots.keys().map(|subject| (subject.as_str(), vec![0])));
     }
     let mut records = record_entries(delta).map(|(index, _)| index).peekable();
-    for (index, entry) in (delta.first..).zip(&delta.entries) {
-        if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&merkle::leaf_hash(entry)) {
+    let digests = merkle::leaf_hashes(&delta.entries).into_iter().zip(ids_of(&delta.entries));
+    for ((index, entry), (leaf, id)) in (delta.first..).zip(&delta.entries).zip(digests) {
+        if delta.log_nodes.get(&NodeId { level: 0, index }) != Some(&leaf) {
             return Err("an entry is not the leaf of the log that it should be");
         }
         if records.next_if_eq(&index).is_none() {
             continue;
         }
-        if delta.records.get(&id_of(entry)) != Some(&index) {
+        if delta.records.get(&id) != Some(&index) {
             return Err(RECORDS);
         }
         let split = RecordEntry::split(entry).ok_or("an entry is no record with an outcome")?;

@@ -250,3 +250,19 @@ fn leaves_that_come_together_make_the_nodes_that_they_make_one_by_one() {
         assert_eq!((together.size(), together.changes()), (new, singly.changes()), "from {old} to {new}");
     }
 }
+
+#[test]
+fn leaves_that_change_together_make_the_nodes_that_they_make_one_by_one() {
+    for size in 0..=SIZE_MAX {
+        let base = tree(size);
+        for (first, step) in (0..=size).flat_map(|first| [1, 2, 3, 7, 64].map(|step| (first, step))) {
+            let (mut singly, mut together) = (Tree::open(&base, size), Tree::open(&base, size));
+            let leaves = BTreeMap::from_iter((first..size).step_by(step).map(|at| (at, leaf_hash(&entry(size + at)))));
+            leaves.iter().for_each(|(index, leaf)| singly.update(*index, *leaf).unwrap());
+            together.update_all(leaves).unwrap();
+            assert_eq!(together.changes(), singly.changes(), "of {size}, from {first} by {step}");
+        }
+        let beyond = Tree::open(&base, size).update_all(BTreeMap::from([(size, Digest::ZERO)]));
+        assert_eq!(beyond, Err(TreeError::Index { index: size, size }));
+    }
+}

@@ -5,8 +5,8 @@
 use std::ops::Range;
 
 use super::{
-    FILE_BYTES_MAX, NAMESPACE, Name, Record, RecordError, SIGNERS_MAX, Signer, VerifiedRecord, is_valid_between,
-    line_of,
+    FILE_BYTES_MAX, NAMESPACE, Name, Record, RecordError, SIGNERS_MAX, Signer, VerifiedRecord, ids_of,
+    is_valid_between, line_of,
 };
 use crate::{
     hash::Digest,
@@ -76,6 +76,32 @@ impl Heading {
     }
 }
 
+/// Bytes that are said to be a record file: hashed together with others, and not read yet.
+#[derive(Debug)]
+pub struct UnreadRecord<B> {
+    bytes: B,
+    id: Digest,
+    digest: Digest,
+}
+
+impl<B: AsRef<[u8]>> UnreadRecord<B> {
+    /// One for each of `files`, in their order.
+    pub fn all(files: Vec<B>) -> impl Iterator<Item = Self> {
+        let digests = ids_of(&files).into_iter().zip(Digest::of_each(&[], files.iter().map(B::as_ref)));
+        files.into_iter().zip(digests).map(|(bytes, (id, digest))| Self { bytes, id, digest })
+    }
+
+    /// The id of the record, if it is one.
+    pub const fn id(&self) -> Digest {
+        self.id
+    }
+
+    /// Reads the file, as `RawRecord::parse` does.
+    pub fn parse(&self) -> Result<RawRecord, RecordError> {
+        RawRecord::read(self.bytes.as_ref(), |_| (self.id, self.digest))
+    }
+}
+
 /// A record file whose form has been read; its signatures may still be wrong.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RawRecord {
@@ -91,6 +117,11 @@ pub struct RawRecord {
 impl RawRecord {
     /// Reads a file, which must be exactly a line and its signatures.
     pub fn parse(bytes: &[u8]) -> Result<Self, RecordError> {
+        Self::read(bytes, |line| Digest::of_beginning_and_whole(bytes, line.len()))
+    }
+
+    /// The same; `digests` is shown the line of a sound file, and gives the SHA-256 of both.
+    fn read(bytes: &[u8], digests: impl FnOnce(&[u8]) -> (Digest, Digest)) -> Result<Self, RecordError> {
         if bytes.len() > FILE_BYTES_MAX {
             return Err(RecordError::TooLong(bytes.len()));
         }
@@ -99,7 +130,7 @@ impl RawRecord {
         let (heading, body) = scanned.map_or_else(|| Heading::read(line), Ok)?;
         let text = text.ok_or(RecordError::Trailing)?;
         let signatures = signatures(text.get(line.len()..).unwrap_or_default(), heading.signers.len())?;
-        let (id, digest) = Digest::of_beginning_and_whole(bytes, line.len());
+        let (id, digest) = digests(line);
         Ok(Self { id, digest, heading, text: text.into(), line_bytes: line.len(), body, signatures })
     }
 
@@ -220,6 +251,20 @@ mod tests {
         assert!(is_scanned(&line(&nested(json::DEPTH_MAX - 2), SIGNERS_MAX)));
         assert!(!is_scanned(&line(&nested(json::DEPTH_MAX - 1), 1)));
         assert!(!is_scanned(&line(BODY, SIGNERS_MAX + 1)) && !is_scanned(&line(BODY, 0)));
+    }
+
+    #[test]
+    fn files_that_are_hashed_together_are_read_as_each_is_alone() {
+        let key = ed25519_dalek::SigningKey::from_bytes(&[1; 32]);
+        let file = |number: usize| {
+            let line = line(&format!(r#"{{"a":"{}"}}"#, "x".repeat(number * 9)), 1);
+            Record::from_line(line.as_bytes()).unwrap().sign([&key]).unwrap().bytes().to_vec()
+        };
+        let unsound = [Vec::new(), b"no record\n".to_vec(), vec![b'{'; FILE_BYTES_MAX + 1]];
+        let files = Vec::from_iter(unsound.into_iter().chain((1..20).map(file)));
+        let together = UnreadRecord::all(files.clone()).map(|file| (file.id(), file.parse()));
+        let alone = files.iter().map(|file| (Digest::of(line_of(file)), RawRecord::parse(file)));
+        assert_eq!(Vec::from_iter(together), Vec::from_iter(alone));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
-use plenary_core::{Block, CodecError, Height, RecordError, VerifiedRecord, record::id_of};
+use plenary_core::{Block, CodecError, Height, RecordError, UnreadRecord, VerifiedRecord};
 use plenary_net::{MessageId, PeerName, Topic};
 use plenary_procedure::execute::Base as _;
 use thiserror::Error;
@@ -177,15 +177,15 @@ impl Node {
         let shared = Arc::clone(&self.shared);
         let view = shared.store.view()?;
         let mut new = Vec::with_capacity(files.len());
-        for file in files {
-            let record = id_of(&file);
+        for file in UnreadRecord::all(files) {
+            let record = file.id();
             // A full mempool is no fault of the sender's; the record waits elsewhere.
             let is_wanted = !self.mempool.sent_by(&record, author) && self.mempool.has_room_for_any();
             if is_wanted && view.record_index(&record)?.is_none() {
                 new.push(file);
             }
         }
-        let arrival = Arrival { author, id, records: Batch::of(new), after: view.head().height };
+        let arrival = Arrival { author, id, records: Batch::of_hashed(new), after: view.head().height };
         if !self.verifiers.begin(&arrival.records) {
             return self.take_arrival(arrival);
         }

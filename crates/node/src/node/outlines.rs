@@ -12,7 +12,7 @@ use std::{
 use plenary_consensus::{Proposal, ProposalHead};
 use plenary_core::{
     Block, BlockId, CodecError, Digest, Header, Height, Moment, VerifiedRecord, block::LARGE_BLOCK_BYTES_MAX, codec,
-    record::id_of,
+    record::ids_of,
 };
 use plenary_net::PeerName;
 use serde::{Deserialize, Serialize};
@@ -85,7 +85,7 @@ impl Outlines {
             return None;
         }
         self.own = Some((proposal.clone(), BTreeSet::new()));
-        let records = block.records.iter().map(|file| id_of(file)).collect();
+        let records = ids_of(&block.records);
         Some(OutlineMessage::Outline(Box::new(Outline { head: head.clone(), header: block.header.clone(), records })))
     }
 

@@ -15,7 +15,7 @@ use std::{
 };
 
 use bytes::Bytes;
-use plenary_core::{RawRecord, RecordError, VerifiedRecord};
+use plenary_core::{RecordError, UnreadRecord, VerifiedRecord};
 use tokio::sync::Notify;
 
 use crate::{
@@ -38,14 +38,18 @@ type Verified = Result<VerifiedRecord, RecordError>;
 
 /// Files, and what they have come to so far.
 pub(crate) struct Batch {
-    files: Vec<(Bytes, OnceLock<Verified>)>,
+    files: Vec<(UnreadRecord<Bytes>, OnceLock<Verified>)>,
     /// The first file that nobody has taken.
     next: AtomicUsize,
 }
 
 impl Batch {
     pub(crate) fn of(files: impl IntoIterator<Item = impl Into<Bytes>>) -> Arc<Self> {
-        let files = files.into_iter().map(|bytes| (bytes.into(), OnceLock::new())).collect();
+        Self::of_hashed(UnreadRecord::all(files.into_iter().map(Into::into).collect()))
+    }
+
+    pub(crate) fn of_hashed(files: impl IntoIterator<Item = UnreadRecord<Bytes>>) -> Arc<Self> {
+        let files = files.into_iter().map(|file| (file, OnceLock::new())).collect();
         Arc::new(Self { files, next: AtomicUsize::new(0) })
     }
 
@@ -57,18 +61,18 @@ impl Batch {
     pub(crate) fn finish(&self) -> Result<Vec<VerifiedRecord>, RecordError> {
         self.work();
         // A worker may have lost its core in the middle of a file.
-        self.files.iter().map(|(bytes, verified)| verified.get().cloned().unwrap_or_else(|| verify(bytes))).collect()
+        self.files.iter().map(|(file, verified)| verified.get().cloned().unwrap_or_else(|| verify(file))).collect()
     }
 
     fn work(&self) {
-        while let Some((bytes, verified)) = self.files.get(self.next.fetch_add(1, Ordering::Relaxed)) {
-            verified.get_or_init(|| verify(bytes));
+        while let Some((file, verified)) = self.files.get(self.next.fetch_add(1, Ordering::Relaxed)) {
+            verified.get_or_init(|| verify(file));
         }
     }
 }
 
-fn verify(bytes: &[u8]) -> Verified {
-    RawRecord::parse(bytes)?.verify()
+fn verify(file: &UnreadRecord<Bytes>) -> Verified {
+    file.parse()?.verify()
 }
 
 /// The workers, which end when the last of these is dropped.
@@ -144,12 +148,12 @@ mod tests {
         let records = [1, 2].map(|number| record("a", number));
         let batch = Batch::of(records.iter().map(|record| record.file().bytes().to_vec()));
         let ((stand, stands), (finish, finished)) = (mpsc::channel(), mpsc::channel());
-        let (bytes, verified) = &batch.files[batch.next.fetch_add(1, Ordering::Relaxed)];
+        let (file, verified) = &batch.files[batch.next.fetch_add(1, Ordering::Relaxed)];
         let slowly = move || {
             stand.send(()).unwrap();
             // The time only ends a test that would hang.
             finished.recv_timeout(Duration::from_secs(60)).expect("the worker is waited for");
-            verify(bytes)
+            verify(file)
         };
         thread::scope(|scope| {
             scope.spawn(|| verified.get_or_init(slowly));

@@ -26,8 +26,6 @@ pub(super) struct Execution<'a, B: Base> {
     base: &'a B,
     first: u64,
     entries: Vec<Vec<u8>>,
-    /// Their hashes.
-    leaves: Vec<Digest>,
     /// Subjects that have a slot, those that the block gives one among them.
     slots_given: u64,
     /// The subjects that were read or changed: records of one block mostly read the same.
@@ -40,8 +38,27 @@ pub(super) struct Execution<'a, B: Base> {
 /// A subject as the block has left it so far.
 struct Known {
     state: Option<Arc<SubjectState>>,
-    /// Its slot, once the block has changed it.
-    changed: Option<Slot>,
+    changed: Option<Joined>,
+}
+
+/// What a block adds to a subject's chain. No rule reads a chain's head, so all entries are hashed in the end, together.
+struct Joined {
+    /// The subject's slot, with the chain as it was before the block.
+    slot: Slot,
+    /// The places of the entries in the block.
+    entries: Vec<usize>,
+}
+
+impl Joined {
+    fn chain_length(&self) -> u64 {
+        self.slot.chain.count.saturating_add(u64::try_from(self.entries.len()).unwrap_or(u64::MAX))
+    }
+
+    /// The slot after a block with these leaves, unless the chain is full.
+    fn slot_after(&self, leaves: &[Digest]) -> Option<Slot> {
+        let chain = self.entries.iter().try_fold(self.slot.chain, |chain, at| chain.with(leaves.get(*at)?))?;
+        Some(Slot { chain, ..self.slot })
+    }
 }
 
 /// What a record would do to the ledger.
@@ -91,7 +108,10 @@ impl<B: Base> View for Execution<'_, B> {
     }
 
     fn chain_length(&self, subject: &Subject) -> Result<u64, Self::Error> {
-        Ok(self.slot_of(subject)?.map_or(0, |slot| slot.chain.count))
+        match self.known.borrow().get(&SubjectKey::of(subject)).and_then(|known| known.changed.as_ref()) {
+            Some(joined) => Ok(joined.chain_length()),
+            None => Ok(self.base.slot(subject)?.map_or(0, |slot| slot.chain.count)),
+        }
     }
 }
 
@@ -102,7 +122,6 @@ impl<'a, B: Base> Execution<'a, B> {
             base,
             first: head.log.size,
             entries: Vec::new(),
-            leaves: Vec::new(),
             slots_given: head.slots.size,
             known: RefCell::default(),
             read_entries: RefCell::default(),
@@ -116,12 +135,6 @@ impl<'a, B: Base> Execution<'a, B> {
             Some(index) => Ok(Some(*index)),
             None => self.base.record_index(record),
         }
-    }
-
-    /// A subject's slot, as this block has changed it so far.
-    fn slot_of(&self, subject: &Subject) -> Result<Option<Slot>, B::Error> {
-        let changed = self.known.borrow().get(&SubjectKey::of(subject)).and_then(|known| known.changed);
-        changed.map_or_else(|| self.base.slot(subject), |slot| Ok(Some(slot)))
     }
 
     /// The validators as the block leaves them, which tell its epoch: a change is in force two blocks later, but
@@ -187,21 +200,22 @@ impl<'a, B: Base> Execution<'a, B> {
         entry: Vec<u8>,
         changes: impl IntoIterator<Item = (&'s Subject, &'s Arc<SubjectState>)>,
     ) -> Result<(), ExecuteError<B::Error>> {
-        let leaf = merkle::leaf_hash(&entry);
-        self.leaves.push(leaf);
+        let at = self.entries.len();
         self.entries.push(entry);
         for (subject, state) in changes {
             let known = self.known.get_mut().entry(SubjectKey::of(subject));
             let known = known.or_insert(Known { state: None, changed: None });
-            let slot = known.changed.map_or_else(|| self.base.slot(subject), |slot| Ok(Some(slot)));
-            let slot = slot.map_err(ExecuteError::Base)?;
-            let before = slot.map_or_else(Chain::default, |slot| slot.chain);
-            let chain = before.with(&leaf).ok_or(ExecuteError::Unsound("a subject's chain is full"))?;
-            let index = slot.map_or(self.slots_given, |slot| slot.index);
-            if slot.is_none() {
-                self.slots_given = index.checked_add(1).ok_or(ExecuteError::Unsound("a tree is full"))?;
+            known.state = Some(Arc::clone(state));
+            if let Some(joined) = &mut known.changed {
+                joined.entries.push(at);
+                continue;
             }
-            *known = Known { state: Some(Arc::clone(state)), changed: Some(Slot { index, chain }) };
+            let stored = self.base.slot(subject).map_err(ExecuteError::Base)?;
+            let slot = stored.unwrap_or_else(|| Slot { index: self.slots_given, chain: Chain::default() });
+            if stored.is_none() {
+                self.slots_given = slot.index.checked_add(1).ok_or(ExecuteError::Unsound("a tree is full"))?;
+            }
+            known.changed = Some(Joined { slot, entries: vec![at] });
         }
         Ok(())
     }
@@ -213,18 +227,11 @@ impl<'a, B: Base> Execution<'a, B> {
         changed: &BTreeMap<Subject, Slot>,
     ) -> Result<Tree<SlotNodes<'a, B>>, ExecuteError<B::Error>> {
         let mut tree = Tree::open(SlotNodes(self.base), size);
-        let mut slots = Vec::from_iter(changed);
-        slots.sort_unstable_by_key(|(_, slot)| slot.index);
-        let mut new = Vec::with_capacity(slots.len());
-        for (subject, slot) in slots {
-            let leaf = merkle::leaf_hash(&slot.chain.slot_leaf(subject));
-            if slot.index < size {
-                tree.update(slot.index, leaf).map_err(unsound)?;
-            } else {
-                new.push(leaf);
-            }
-        }
-        tree.append_all(new).map_err(unsound)?;
+        let texts = Vec::from_iter(changed.iter().map(|(subject, slot)| slot.chain.slot_leaf(subject)));
+        let mut leaves = BTreeMap::from_iter(changed.values().map(|slot| slot.index).zip(merkle::leaf_hashes(&texts)));
+        let new = leaves.split_off(&size);
+        tree.update_all(leaves).map_err(unsound)?;
+        tree.append_all(new.into_values().collect()).map_err(unsound)?;
         Ok(tree)
     }
 
@@ -235,7 +242,9 @@ impl<'a, B: Base> Execution<'a, B> {
             .filter_map(|(key, known)| Some((key.into_subject(), known.changed?, known.state?)))
             .collect();
         changed.sort_unstable_by(|(one, ..), (other, ..)| one.cmp(other));
-        let changed_slots = changed.iter().map(|(subject, slot, _)| (subject.clone(), *slot)).collect();
+        let mut leaves = merkle::leaf_hashes(&self.entries);
+        let after = changed.iter().map(|(subject, joined, _)| Some((subject.clone(), joined.slot_after(&leaves)?)));
+        let changed_slots = after.collect::<Option<_>>().ok_or(ExecuteError::Unsound("a subject's chain is full"))?;
         let slot_tree = self.slot_tree(at.slots.size, &changed_slots)?;
         let slots = slot_tree.head().map_err(unsound)?;
         let slot_nodes = slot_tree.into_changes();
@@ -252,9 +261,10 @@ impl<'a, B: Base> Execution<'a, B> {
         };
         let entry = seal.to_line().map_err(|_| ExecuteError::Unsound("a number has left its range"))?;
         let seal = merkle::leaf_hash(&entry);
-        self.append(entry, [])?;
+        self.entries.push(entry);
+        leaves.push(seal);
         let mut log_tree = Tree::open(LogNodes(self.base), self.first);
-        log_tree.append_all(self.leaves).map_err(unsound)?;
+        log_tree.append_all(leaves).map_err(unsound)?;
         let log = log_tree.head().map_err(unsound)?;
         Ok(Delta {
             head: Head { log, slots, seal, ..at },

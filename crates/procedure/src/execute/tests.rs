@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::*;
 use crate::{
+    apply::View as _,
     execute::memory::Memory,
     state::{Contribution, STATE_BYTES_MAX},
     values::{Label, Number, Title},
@@ -225,6 +226,23 @@ fn slots_stand_in_the_order_of_their_appearance() {
         let leaf = merkle::leaf_hash(&slot.chain.slot_leaf(&subject));
         assert_eq!(verify_inclusion(leaf, index, &base.head.slots, &path), Ok(()), "{id}");
     }
+}
+
+#[test]
+fn a_chain_has_the_entries_of_the_block_while_that_is_made_and_after_it() {
+    let ledger = ledger(Clock::Wall);
+    let base = Memory::founded(&ledger).unwrap();
+    let (old, new) = (Validators::subject().unwrap(), Subject::parse("organization/a").unwrap());
+    let state = base.shared_state(&old).unwrap().unwrap();
+    let mut expected = BTreeMap::from([(&old, base.slots[&old].chain), (&new, Chain::default())]);
+    let mut execution = Execution::open(&base);
+    for (number, subject) in (0..20).zip([&new, &old, &old].into_iter().cycle()) {
+        assert_eq!(execution.chain_length(subject), Ok(expected[subject].count));
+        execution.append(vec![number], [(subject, &state)]).unwrap();
+        expected.insert(subject, expected[subject].with(&merkle::leaf_hash(&[number])).unwrap());
+    }
+    let delta = execution.close(base.head, None).unwrap();
+    assert_eq!(BTreeMap::from_iter(delta.slots.iter().map(|(subject, slot)| (subject, slot.chain))), expected);
 }
 
 #[test]

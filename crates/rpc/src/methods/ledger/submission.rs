@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use plenary_core::{Digest, RawRecord, VerifiedRecord};
+use plenary_core::{Digest, UnreadRecord, VerifiedRecord};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, timeout_at};
@@ -131,9 +131,10 @@ async fn send_in(
     calls: Vec<Arguments>,
     limit: Option<Instant>,
 ) -> Result<Vec<Result<Sent, Fault>>, Fault> {
-    let look = |view: &dyn View, call: &Arguments| look_at(view, call.text("record").unwrap_or_default());
-    let looks =
-        context.check_records(calls.len(), move |view| Ok(Vec::from_iter(calls.iter().map(|call| look(view, call)))));
+    let looks = context.check_records(calls.len(), move |view| {
+        let texts = calls.iter().map(|call| call.text("record").unwrap_or_default());
+        Ok(Vec::from_iter(UnreadRecord::all(texts.collect()).map(|file| look_at(view, &file))))
+    });
     let looks = within(limit, looks).await?;
     let new: Vec<_> = looks.iter().flatten().filter_map(|(_, _, record)| record.clone()).collect();
     let count = new.len();
@@ -173,8 +174,8 @@ async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>)
 }
 
 /// Reads and verifies a record that the ledger does not have yet.
-pub(crate) fn look_at(view: &dyn View, text: &str) -> Result<Look, Fault> {
-    let file = RawRecord::parse(text.as_bytes())?;
+fn look_at(view: &dyn View, file: &UnreadRecord<&str>) -> Result<Look, Fault> {
+    let file = file.parse()?;
     let id = file.id();
     match view.record_index(&id)? {
         Some(index) => Ok((id, Some(index), None)),
