@@ -141,3 +141,57 @@ impl Cache {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use plenary_tests::{
+        keys::subject,
+        ledger::{Ledger, Validators},
+    };
+
+    use super::*;
+
+    const BLOCK: BlockId = BlockId::from_digest(Digest::ZERO);
+
+    /// Has `ask` look for one thing after the other; it is given what to call when it has to read.
+    fn holds_no_more_than(most: usize, ask: impl Fn(&Cache, u64, &dyn Fn())) {
+        let cache = Cache::new(BLOCK);
+        let reads = |number| {
+            let has_read = Cell::new(false);
+            ask(&cache, number, &|| has_read.set(true));
+            has_read.get()
+        };
+        let most = u64::try_from(most).unwrap();
+        assert!((0..most).all(reads));
+        assert!(!(0..most).any(reads), "there is room for these");
+        assert!(reads(most) && reads(0), "one more has to make room");
+    }
+
+    #[test]
+    fn nodes_are_kept_up_to_a_bound() {
+        holds_no_more_than(NODES_MAX, |cache, index, reading| {
+            let read = || Ok::<_, ()>(Some(Digest::ZERO)).inspect(|_| reading());
+            cache.node((BLOCK, (Column::LogNodes, NodeId { level: 0, index })), read).unwrap();
+        });
+    }
+
+    /// Any client can ask for these.
+    #[test]
+    fn subjects_that_do_not_exist_are_kept_up_to_a_bound() {
+        holds_no_more_than(BYTES_MAX / Subject::BYTES_MAX + 1, |cache, number, reading| {
+            let read = || Ok::<_, ()>(None).inspect(|_| reading());
+            cache.state((BLOCK, &subject(&format!("fg-dlt/meeting/{number}"))), read).unwrap();
+        });
+    }
+
+    #[test]
+    fn entries_are_kept_up_to_a_bound() {
+        let next = Validators { origin: "ledger.example/2", ..Validators::of_vectors(&["b"]) };
+        let entry = &Ledger::found(Validators::of_vectors(&["a"])).continued("a", next).memory.entries[2];
+        holds_no_more_than(ENTRIES_MAX, |cache, index, reading| {
+            cache.entry(index, || Ok::<_, ()>(Some(entry.clone())).inspect(|_| reading())).unwrap();
+        });
+    }
+}

@@ -301,3 +301,25 @@ fn check_is_head(view: &View<'_>, head: &TreeHead) -> Result<(), Error> {
     }
     view.seal(head.size)?.map(|_| ()).ok_or(not_a_head)
 }
+
+#[cfg(test)]
+mod tests {
+    use plenary_procedure::execute::Slot;
+    use plenary_tests::ledger::Validators;
+
+    use super::*;
+    use crate::value::StoredSubject;
+
+    #[test]
+    fn verifying_finds_on_the_disk_what_the_cache_would_hide() {
+        let ledger = Ledger::found(&Validators::of_vectors(&["a"]).genesis().to_line().unwrap()).unwrap();
+        let (folder, genesis) = (tempfile::tempdir().unwrap(), execute::genesis(&ledger).unwrap());
+        let store = Store::create(folder.path(), &ledger, &genesis).unwrap();
+        let (subject, slot) = genesis.slots.first_key_value().unwrap();
+        let state = store.view().unwrap().state(subject).unwrap().unwrap();
+        let moved = StoredSubject::write(&Slot { index: slot.index + 1, ..*slot }, &state).unwrap();
+        store.database.write(&[Change::new(Key::subject(subject), moved)], Durability::Later).unwrap();
+        assert_eq!(store.view().unwrap().slot(subject), Ok(Some(*slot)));
+        assert_eq!(store.verify(), Err(Error::corrupt(&Key::subject(subject), Fault::Contradicts)));
+    }
+}

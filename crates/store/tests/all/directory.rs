@@ -69,9 +69,14 @@ fn an_interrupted_founding_is_named() {
 
 /// Writes a fact about the database as any version writes it.
 pub(crate) fn state(db: &DB, key: &str, value: &[u8]) {
+    put_with_sha256(db, "default", key.as_bytes(), value);
+}
+
+/// Writes a value with the checksum that all columns have up to layout 6.
+pub(crate) fn put_with_sha256(db: &DB, column: &str, key: &[u8], value: &[u8]) {
     let length = u64::try_from(key.len()).unwrap().to_be_bytes();
-    let checksum = Digest::of_parts(&[b"plenary/store/v1", b"default", &[0], &length, key.as_bytes(), value]);
-    db.put(key, [value, &checksum.as_bytes()[..8]].concat()).unwrap();
+    let checksum = Digest::of_parts(&[b"plenary/store/v1", column.as_bytes(), &[0], &length, key, value]);
+    db.put_cf(db.cf_handle(column).unwrap(), key, [value, &checksum.as_bytes()[..8]].concat()).unwrap();
 }
 
 #[test]

@@ -9,7 +9,7 @@ use tempfile::tempdir;
 
 use crate::{
     corruption::{pairs, put, raw},
-    directory::state,
+    directory::{put_with_sha256, state},
     ledger::{MEETING, certificate, commit, found},
 };
 
@@ -73,11 +73,18 @@ fn a_damaged_or_lost_value_is_named_and_its_neighbours_are_served() {
 }
 
 #[test]
-fn a_later_layout_reads_packs() {
+fn the_packs_of_layout_6_are_read() {
     let directory = tempdir().unwrap();
     let path = directory.path().join("ledger");
     let (blocks, _) = ledger(&path);
-    state(&raw(&path), "layout", &2_u64.to_be_bytes());
+    let db = raw(&path);
+    for column in Column::ALL {
+        for (key, stored) in pairs(&db, column) {
+            put_with_sha256(&db, column.name(), &key, &stored[..stored.len() - 8]);
+        }
+    }
+    state(&db, "layout", &6_u64.to_be_bytes());
+    drop(db);
     let (earlier, store) = (EarlierLedger::find(&path).unwrap().unwrap(), found(&directory.path().join("anew")));
     for (block, delta) in &blocks {
         assert_eq!(earlier.block_after(&store.view().unwrap()).unwrap(), Some((block.clone(), certificate(block))));
