@@ -10,7 +10,7 @@ use std::{
 };
 
 use plenary_input::saved::{self, SavedError};
-use plenary_node::home::{self, sync_parent};
+use plenary_node::home::{self, journal::is_journal, sync_parent};
 use tempfile::{Builder, TempPath};
 
 use crate::problem::Problem;
@@ -113,8 +113,12 @@ fn irreplaceable(path: &Path) -> Option<&'static str> {
     if !there.is_file() || path.parent() == Some(Path::new("/dev")) {
         return Some("a device or a pipe");
     }
-    let mut beginning = Vec::new();
-    File::open(path).ok()?.take(64).read_to_end(&mut beginning).ok()?;
+    let (file, mut beginning) = (File::open(path).ok()?, Vec::new());
+    // No backup has it, and without it a validator's key never signs again.
+    if is_journal(&file) {
+        return Some("a validator's journal");
+    }
+    file.take(64).read_to_end(&mut beginning).ok()?;
     let beginning = beginning.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&beginning);
     PRECIOUS.into_iter().find(|(mark, _)| beginning.starts_with(mark)).map(|(_, kind)| kind)
 }
@@ -148,6 +152,10 @@ pub fn write_own(files: &[(PathBuf, Vec<u8>)]) -> Result<(), Problem> {
 
 #[cfg(test)]
 mod tests {
+    use ed25519_dalek::SigningKey;
+    use plenary_consensus::journal::{self, Owner};
+    use plenary_core::{Digest, ValidatorKey};
+
     use super::*;
 
     #[test]
@@ -160,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_and_documents_are_not_replaced() {
+    fn keys_documents_and_journals_are_not_replaced() {
         //    what is there, stays
         check(b"edition = 2\n", false);
         check(b"", false);
@@ -169,6 +177,13 @@ mod tests {
         check(b"%PDF-1.7", true);
         check(b"PK\x03\x04word", true);
         check(b"\xD0\xCF\x11\xE0\xA1", true);
+        let validator = ValidatorKey::of(&SigningKey::from_bytes(&[1; 32]));
+        let mut journal = journal::blank(Owner { ledger: Digest::ZERO, validator }).unwrap();
+        check(&journal, true);
+        // A power cut may leave only the second slot of its guard whole.
+        journal.rotate_right(4_096);
+        check(&journal, true);
+        check(&[b'a'; 10_000], false);
         fn check(there: &[u8], stays: bool) {
             let file = tempfile::NamedTempFile::new().unwrap();
             fs::write(&file, there).unwrap();

@@ -177,10 +177,14 @@ pub fn blank(owner: Owner) -> Result<Vec<u8>, JournalError> {
     Ok(bytes)
 }
 
+/// Whether a file that begins with `bytes` is some validator's journal; [`FRAMES_START`] of them are enough.
+pub fn is_journal(bytes: &[u8]) -> bool {
+    Slot::valid(bytes).is_some()
+}
+
 /// Reads a journal whose owner is about to decide `height`.
 pub fn recover(bytes: &[u8], owner: Owner, height: Height) -> Result<Recovered, JournalError> {
-    let slots = SLOTS.iter().filter_map(|offset| Slot::decode(bytes.get(*offset..)?));
-    let slot = slots.max_by_key(|slot| slot.number).ok_or(JournalError::NoGuard)?;
+    let slot = Slot::valid(bytes).ok_or(JournalError::NoGuard)?;
     if slot.owner != owner {
         return Err(JournalError::Foreign(slot.owner.validator));
     }
@@ -331,6 +335,10 @@ impl Writer {
 }
 
 impl Slot {
+    fn valid(journal: &[u8]) -> Option<Self> {
+        SLOTS.iter().filter_map(|offset| Self::decode(journal.get(*offset..)?)).max_by_key(|slot| slot.number)
+    }
+
     fn encode(&self) -> Result<Vec<u8>, JournalError> {
         let body = codec::encode::<SLOT_BYTES_MAX, Self>(self)?;
         let digest = Digest::of_parts(&[DOMAIN, &body]);

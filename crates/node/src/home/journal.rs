@@ -315,6 +315,12 @@ fn fill(file: &File, from: u64, to: u64) -> io::Result<()> {
     file.sync_all()
 }
 
+/// Whether `file` is some validator's journal, whatever its name.
+pub fn is_journal(file: &File) -> bool {
+    let mut guard = [0; journal::FRAMES_START];
+    file.read_exact_at(&mut guard, 0).is_ok() && journal::is_journal(&guard)
+}
+
 /// Where a journal is put when its key has signed elsewhere.
 pub(crate) fn silenced(journal: &Path) -> PathBuf {
     journal.with_extension("silenced")
