@@ -173,11 +173,6 @@ impl KeyFile {
     }
 }
 
-/// The permission bits of a key file, if it is there.
-pub fn mode(path: &Path) -> Option<u32> {
-    fs::metadata(path).ok().map(|data| data.permissions().mode() & 0o7777)
-}
-
 fn check_mode(path: &Path) -> Result<(), Problem> {
     let mode = fs::metadata(path).map_err(|error| missing_or(path, error))?.permissions().mode() & 0o7777;
     if mode & 0o077 != 0 {
@@ -282,7 +277,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("keys/key");
         let key = KeyFile::create(&path).unwrap();
-        assert_eq!(mode(&path), Some(0o600));
+        assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o7777, 0o600);
         let public = fs::read_to_string(folder.path().join("keys/key.pub")).unwrap();
         assert_eq!(public, format!("{}\n", key.public()));
         assert_eq!(public.split_whitespace().count(), 2);

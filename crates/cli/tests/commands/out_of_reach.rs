@@ -66,6 +66,20 @@ fn no_other_key_signs_for_one_that_is_away() {
 }
 
 #[test]
+fn who_has_a_key_that_cannot_be_read_is_not_told_to_make_a_new_one() {
+    let desk = Desk::new(&serve(&group()), june);
+    let (key, disk) = (desk.path(".ssh/plenary_ed25519"), desk.path("disk"));
+    fs::create_dir_all(desk.path(".ssh/plenary-folder")).unwrap();
+    for (target, words) in [(&disk, format!("out of reach at {}", disk.display())), (&key, "cannot be read".into())] {
+        symlink(target, &key).unwrap();
+        let listed = desk.must("key list");
+        assert!(listed.data.contains(&words) && !listed.data.contains("plenary-folder"), "{}", listed.data);
+        assert!(!listed.talk.contains("key new"), "{}", listed.talk);
+        fs::remove_file(&key).unwrap();
+    }
+}
+
+#[test]
 fn a_replay_fails_while_the_head_that_was_seen_is_away() {
     let memory = group();
     let desk = Desk::new(&serve(&memory), june);

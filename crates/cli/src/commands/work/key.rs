@@ -9,10 +9,7 @@ use serde_json::{Value, json};
 
 use crate::{
     args::KeyVerb,
-    client::{
-        keyfile::{self, KeyFile},
-        session::Session,
-    },
+    client::{keyfile::KeyFile, session::Session},
     exit::Exit,
     files::entries,
     problem::{KeyProblem, Problem},
@@ -122,6 +119,12 @@ fn list(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem>
             Err(Problem::Key(KeyProblem::Readable { mode, .. })) => {
                 rows.push(vec![file, format!("mode {mode:04o}"), "refused: others can read it".to_owned()]);
             }
+            Err(Problem::Key(KeyProblem::Away(link))) => {
+                rows.push(vec![file, "unknown".to_owned(), format!("out of reach at {}", link.target.display())]);
+            }
+            Err(Problem::File { error, .. }) => {
+                rows.push(vec![file, "unknown".to_owned(), format!("cannot be read: {error}")]);
+            }
             // Keys of other kinds cannot sign records.
             Err(_) => {}
         }
@@ -140,5 +143,5 @@ fn list(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem>
 fn is_candidate(path: &Path) -> bool {
     let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
     let is_key = name.starts_with("id_ed25519") || name.starts_with("plenary");
-    is_key && !name.ends_with(".pub") && keyfile::mode(path).is_some()
+    is_key && !name.ends_with(".pub") && !path.is_dir()
 }
