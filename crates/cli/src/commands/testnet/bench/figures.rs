@@ -168,7 +168,7 @@ pub struct Limit {
 }
 
 /// What the validators took when there was always more.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct Saturation {
     /// Records that were committed in each second.
     pub records_per_second: u64,
@@ -182,6 +182,8 @@ pub struct Saturation {
     pub blocks: u64,
     /// Processor time of all validators together for one record, in microseconds.
     pub cpu_us_per_record: f64,
+    /// The part of it that RocksDB's own threads took.
+    pub rocksdb_us_per_record: f64,
     /// Processor time of the senders for one record, in microseconds.
     pub sender_cpu_us_per_record: f64,
     /// How often a node had no room for a record; but for an overload, it was then sent again.
@@ -225,6 +227,8 @@ pub struct Latency {
     pub unfinished: u64,
     /// Processor time of all validators together for one record, in microseconds.
     pub cpu_us_per_record: f64,
+    /// The part of it that RocksDB's own threads took.
+    pub rocksdb_us_per_record: f64,
     /// The longest that a node waited until a vote or a block was on the disk, in milliseconds.
     pub slowest_write_ms: Option<Between>,
 }
@@ -419,10 +423,9 @@ impl Saturation {
 
     fn stages(&self) -> String {
         let counted: String = self.stage_us_per_record.iter().map(|(stage, us)| format!("{stage} {us}, ")).collect();
-        format!(
-            "{counted}network and interface {}",
-            self.cpu_us_per_record - self.stage_us_per_record.values().sum::<f64>()
-        )
+        let rocksdb = self.rocksdb_us_per_record;
+        let rest = self.cpu_us_per_record - rocksdb - self.stage_us_per_record.values().sum::<f64>();
+        format!("{counted}RocksDB's threads {rocksdb}, network and interface {rest}")
     }
 
     /// The most memory in each sixth of the run.
@@ -437,7 +440,13 @@ impl Overload {
         let Self { before, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } = self;
         let (rate, usual) = (taken.records_per_second, before.records_per_second);
         let share = |it: &Saturation| real(it.records_per_second) / it.pace();
-        let Latency { p50_ms, p99_ms, .. } = after;
+        let Latency { p50_ms, p99_ms, p50_verifications, p99_verifications, .. } = after;
+        let [earlier, during, later] = [
+            (before.rocksdb_us_per_record, before.cpu_us_per_record),
+            (taken.rocksdb_us_per_record, taken.cpu_us_per_record),
+            (after.rocksdb_us_per_record, after.cpu_us_per_record),
+        ]
+        .map(|(rocksdb, all)| format!("{rocksdb} of {all} us"));
         [
             format!("overload    {rate} records/s, {} of the {usual} of saturation just before\n", ratio(rate, usual)),
             format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
@@ -445,6 +454,8 @@ impl Overload {
             format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
             format!("            nothing waits after {drained_ms} ms\n"),
             format!("            p50 {p50_ms} ms and p99 {p99_ms} ms in the second that ends after {after_ms} ms\n"),
+            format!("            or {p50_verifications} and {p99_verifications} verifications\n"),
+            format!("            RocksDB's threads took {earlier} before, {during} during, {later} in that second\n"),
         ]
         .concat()
     }
@@ -543,6 +554,17 @@ pub fn ratio(part: u64, whole: u64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_network_is_not_charged_with_what_rocksdb_does() {
+        let cost = Saturation {
+            cpu_us_per_record: 500.0,
+            rocksdb_us_per_record: 30.0,
+            stage_us_per_record: [("store".to_owned(), 70.0)].into(),
+            ..Saturation::default()
+        };
+        assert_eq!(cost.stages(), "store 70, RocksDB's threads 30, network and interface 400");
+    }
 
     #[test]
     fn a_rate_is_a_greater_load_on_a_machine_that_has_slowed_down() {

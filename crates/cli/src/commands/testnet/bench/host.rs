@@ -5,7 +5,7 @@ use std::{fs, path::Path, thread, time::Duration};
 use rustix::time::{ClockId, clock_gettime};
 use serde::Serialize;
 
-use crate::problem::Problem;
+use crate::{files, problem::Problem};
 
 /// Microseconds of a tick in `/proc/PID/stat`, which Linux fixes at a hundredth of a second.
 const TICK_US: u64 = 10_000;
@@ -52,6 +52,15 @@ pub fn process_us(pid: u32) -> Result<u64, Problem> {
     ticks(&text)
         .map(|ticks| ticks.saturating_mul(TICK_US))
         .ok_or(Problem::Defect("the system tells the time of a process in another form"))
+}
+
+/// The part of it that is of those threads which still run, and whose names begin with `name`.
+pub fn threads_us(pid: u32, name: &str) -> Result<u64, Problem> {
+    let threads = files::entries(Path::new(&format!("/proc/{pid}/task")))?;
+    // A thread may end between the two looks.
+    let stats = threads.iter().filter_map(|thread| fs::read_to_string(thread.join("stat")).ok());
+    let named = stats.filter(|stat| stat.split_once('(').is_some_and(|(_, rest)| rest.starts_with(name)));
+    Ok(named.filter_map(|stat| ticks(&stat)).sum::<u64>().saturating_mul(TICK_US))
 }
 
 /// The memory that a process has now, in MiB.
@@ -112,6 +121,16 @@ mod tests {
         let stat = "7 (a ) b) S 1 7 7 0 -1 4194560 900 0 0 0 31 11 5 5 20 0 9 0 100 0 0";
         assert_eq!(ticks(stat), Some(42));
         assert_eq!(ticks("7 (short) S 1"), None);
+    }
+
+    #[test]
+    fn threads_are_counted_by_their_names() {
+        let work = || {
+            while thread_time() < Duration::from_micros(5 * TICK_US) {}
+            ["counted:", "counted:high", "low"].map(|name| threads_us(std::process::id(), name).unwrap())
+        };
+        let [own, others @ ..] = thread::Builder::new().name("counted:low".into()).spawn(work).unwrap().join().unwrap();
+        assert_eq!((TICK_US <= own, others), (true, [0, 0]), "{own}");
     }
 
     #[test]

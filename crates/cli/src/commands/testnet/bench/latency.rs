@@ -114,6 +114,7 @@ impl LatencyRun {
             max_ms: at(&known, 100),
             unfinished: u64::try_from(taken.len().saturating_sub(known.len())).unwrap_or(u64::MAX),
             cpu_us_per_record: done.cpu_us_per_record,
+            rocksdb_us_per_record: done.rocksdb_us_per_record,
             slowest_write_ms: before.slowest_write_ms(&after),
         })
     }

@@ -22,6 +22,9 @@ pub const REST_WITHIN: Duration = Duration::from_secs(60);
 /// How often the nodes are asked meanwhile.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
 
+/// How RocksDB's names begin for its threads, which write buffers out and merge files. No stage of a node counts them.
+const ROCKSDB_THREADS: &str = "rocksdb:";
+
 /// The validators' processes.
 pub struct Nodes {
     urls: Vec<String>,
@@ -38,6 +41,7 @@ pub struct Mark {
     records: u64,
     blocks: u64,
     nodes_us: u64,
+    rocksdb_us: u64,
     own_us: u64,
     counted: Counted,
     memory_mib: u64,
@@ -87,12 +91,13 @@ impl Nodes {
     pub async fn mark(&self) -> Result<Mark, Problem> {
         let counted = self.counted().await?;
         let (records, blocks) = self.committed().await?;
-        let mut nodes_us = 0_u64;
+        let (mut nodes_us, mut rocksdb_us) = (0_u64, 0_u64);
         for pid in &self.pids {
             nodes_us = nodes_us.saturating_add(host::process_us(*pid)?);
+            rocksdb_us = rocksdb_us.saturating_add(host::threads_us(*pid, ROCKSDB_THREADS)?);
         }
-        let own_us = host::process_us(std::process::id())?;
-        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, own_us, counted, memory_mib: self.memory_mib()? })
+        let (own_us, memory_mib) = (host::process_us(std::process::id())?, self.memory_mib()?);
+        Ok(Mark { at: Instant::now(), records, blocks, nodes_us, rocksdb_us, own_us, counted, memory_mib })
     }
 
     /// The memory of the node that has the most.
@@ -209,17 +214,15 @@ impl Mark {
             stage_us_per_record: later.counted.stages.iter().map(stage).collect(),
             ledger_records: later.records,
             memory_mib: later.memory_mib,
-            gap_ms: 0,
-            verified_per_core_second: 0,
-            memory_each_second_mib: Vec::new(),
-            settled: None,
             records_per_second: u64::try_from(per_second).unwrap_or_default(),
             seconds: (passed.as_secs_f64() * 100.0).round() / 100.0,
             records,
             blocks: later.blocks.saturating_sub(self.blocks),
             cpu_us_per_record: each(later.nodes_us.saturating_sub(self.nodes_us)),
+            rocksdb_us_per_record: each(later.rocksdb_us.saturating_sub(self.rocksdb_us)),
             sender_cpu_us_per_record: each(later.own_us.saturating_sub(self.own_us)),
             turned_away,
+            ..Saturation::default()
         }
     }
 }
