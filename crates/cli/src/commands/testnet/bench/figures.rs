@@ -543,7 +543,7 @@ fn load((rate, pace): (u64, u64), (most, its_pace): (u64, u64)) -> f64 {
 
 /// A count as a real number.
 pub fn real(count: u64) -> f64 {
-    f64::from(u32::try_from(count).unwrap_or(u32::MAX))
+    count.to_be_bytes().into_iter().fold(0.0, |high: f64, byte| high.mul_add(256.0, byte.into()))
 }
 
 /// `part` of `whole`, to two digits after the point; zero if there is no whole.
@@ -564,6 +564,11 @@ mod tests {
             ..Saturation::default()
         };
         assert_eq!(cost.stages(), "store 70, RocksDB's threads 30, network and interface 400");
+    }
+
+    #[test]
+    fn the_microseconds_of_a_long_run_are_all_counted() {
+        assert_eq!(real(7_200_000_001).to_string(), "7200000001");
     }
 
     #[test]
