@@ -189,3 +189,29 @@ fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
     let log = machine.log("regulator-b");
     assert!(log.contains("there is room on the disk again") && !log.contains("leaves out"), "{log}");
 }
+
+#[test]
+fn a_home_with_keys_and_no_settings_has_a_way_out() {
+    const INIT: &str = "init --home node --name one --org one";
+    let machine = Machine::new();
+    // The limit's signal kills it in the middle of its journal, even if whoever runs the test ignores that signal.
+    let mut limited = Command::new("prlimit");
+    limited.args(["--fsize=1000000", "--core=0", "env", "--default-signal=XFSZ"]);
+    limited.arg(env!("CARGO_BIN_EXE_plenary")).args(INIT.split(' '));
+    assert_eq!(limited.current_dir(machine.path("")).output().unwrap().status.code(), None);
+    let told = machine.fails(INIT, 7);
+    assert!(told.contains("move keys and journal out of node and type this again"), "{told}");
+    for part in ["keys", "journal"] {
+        fs::rename(machine.path("node").join(part), machine.path(part)).unwrap();
+    }
+    machine.must(INIT);
+
+    fs::remove_file(machine.path("node/node.toml")).unwrap();
+    fs::create_dir(machine.path("node/data")).unwrap();
+    for of_a_ledger in ["node/genesis", "node/data/CURRENT"].map(|name| machine.path(name)) {
+        fs::write(&of_a_ledger, "").unwrap();
+        let told = machine.fails(INIT, 7);
+        assert!(told.contains("do: keep the keys and the journal; put node/node.toml back"), "{told}");
+        fs::remove_file(of_a_ledger).unwrap();
+    }
+}

@@ -22,13 +22,13 @@ use crate::{
 pub fn run(args: &InitArgs, options: &Options, machine: &Machine, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let home = Home::new(settings::home(options.home.as_deref(), machine)?);
     let path = home.path().join(config::FILE_NAME);
-    let taken = |file: &Path| {
+    let taken = || {
         let remedy = "name another folder with --home for a new node; the settings of this one are in its node.toml";
-        Problem::taken(format!("{} is there already: this is a node's home", file.display()), remedy)
+        Problem::taken(format!("{} is there already: this is a node's home", path.display()), remedy)
     };
-    let before = config::vacant(home.path()).ok_or_else(|| taken(&path))?;
+    let before = config::vacant(home.path()).ok_or_else(taken)?;
     if home.key("validator").exists() {
-        return Err(taken(&home.key("validator")));
+        return Err(without_settings(&home, &path)?);
     }
     let mut typed = args.settings.0.clone();
     let name = typed.get("name").ok_or_else(|| Problem::usage("the node has no name", "give it one with --name"))?;
@@ -60,4 +60,18 @@ pub fn run(args: &InitArgs, options: &Options, machine: &Machine, screen: &mut S
     screen.say("send this file to the secretariat; it holds public keys, and comes back as an invitation");
     screen.say(&format!("later, plenary key entrust {} lets the node attest documents", quoted(&entrusted)));
     screen.done(&format!("plenary network join INVITATION --home {}", quoted(home.path())))
+}
+
+/// The problem of a home that has keys and no `settings`; a node that does not start for that sends its operator here.
+fn without_settings(home: &Home, settings: &Path) -> Result<Problem, HomeError> {
+    let (key, settings) = (home.key("validator"), settings.display());
+    let restore = format!("put {settings} back, or write it anew by plenary config reference");
+    // A key that knows a ledger may have a seat.
+    let remedy = if home.genesis().exists() || home.holds_ledger()? {
+        format!("keep the keys and the journal; {restore}")
+    } else {
+        let folder = home.path().display();
+        format!("if init was interrupted, move keys and journal out of {folder} and type this again; if not, {restore}")
+    };
+    Ok(Problem::taken(format!("{} is there already, and the node has no settings", key.display()), remedy))
 }
