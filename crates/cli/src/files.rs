@@ -10,7 +10,7 @@ use std::{
 };
 
 use plenary_input::saved::{self, SavedError};
-use plenary_node::home::{self, journal::is_journal, sync_parent};
+use plenary_node::home::{self, Home, journal::is_journal, sync_parent};
 use tempfile::{Builder, TempPath};
 
 use crate::problem::Problem;
@@ -113,6 +113,9 @@ fn irreplaceable(path: &Path) -> Option<&'static str> {
     if !there.is_file() || path.parent() == Some(Path::new("/dev")) {
         return Some("a device or a pipe");
     }
+    if Home::is_vital(path) {
+        return Some("a file that a node needs");
+    }
     let (file, mut beginning) = (File::open(path).ok()?, Vec::new());
     // No backup has it, and without it a validator's key never signs again.
     if is_journal(&file) {
@@ -190,6 +193,17 @@ mod tests {
             assert_eq!(replace(file.path(), b"new").is_err(), stays, "{there:?}");
             assert_eq!(fs::read(&file).unwrap(), if stays { there } else { b"new" });
         }
+    }
+
+    #[test]
+    fn what_a_node_needs_is_not_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let needed = ["node/node.toml", "node/genesis", "disk/CURRENT", "disk/000014.log"];
+        let others = ["node/request.toml", "node/keys/notes", "disk/report.html", "genesis", "node.toml", "2027.log"];
+        let all = || needed.into_iter().chain(others);
+        all().for_each(|name| write_into(folder.path(), name, b"earlier").unwrap());
+        let refused = all().filter(|name| replace(&folder.path().join(name), b"new").is_err());
+        assert_eq!(Vec::from_iter(refused), needed);
     }
 
     #[test]

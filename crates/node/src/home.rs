@@ -18,12 +18,13 @@ use std::{
 };
 
 use ed25519_dalek::SigningKey;
+use plenary_store::files::{CURRENT, is_of_a_store};
 use thiserror::Error;
 
 pub use self::broken_link::BrokenLink;
 use self::keyfile::KeyFileError;
 pub(crate) use self::ownership::{hand_over, hand_over_all};
-use crate::shell::quoted;
+use crate::{config::FILE_NAME, shell::quoted};
 
 /// Why a home cannot be used.
 #[derive(Debug, Error)]
@@ -109,6 +110,21 @@ impl Home {
     /// Whether this is the home that the package's service runs in.
     pub fn is_packaged(&self) -> bool {
         fs::canonicalize(PACKAGED).is_ok_and(|packaged| fs::canonicalize(&self.0).is_ok_and(|own| own == packaged))
+    }
+
+    /// Whether the file at `path` holds the settings, the genesis line or a part of the ledger of some node.
+    pub fn is_vital(path: &Path) -> bool {
+        let (home, name) =
+            (Self::new(parent(path)), path.file_name().and_then(|name| name.to_str()).unwrap_or_default());
+        // The ledger may be on a disk of its own, and the package keeps the settings apart.
+        let is_ledger = is_of_a_store(name) && path.with_file_name(CURRENT).exists();
+        let is_it = |part: PathBuf| fs::canonicalize(part).is_ok_and(|part| fs::canonicalize(path).ok() == Some(part));
+        let needs_it = |home: &Self| {
+            home.0.join("keys").is_dir()
+                && home.0.join(FILE_NAME).exists()
+                && (is_it(home.genesis()) || is_it(home.0.join(FILE_NAME)))
+        };
+        is_ledger || [home, Self::new(PACKAGED)].iter().any(needs_it)
     }
 
     /// The genesis line.
