@@ -13,7 +13,7 @@ use plenary_rpc::{
     client::{Client, ClientError},
 };
 use tokio::{
-    sync::watch,
+    sync::{Mutex, watch},
     task::JoinSet,
     time::{Instant, sleep},
 };
@@ -61,6 +61,9 @@ pub struct SaturationRun {
 /// What the connections share.
 struct Flow {
     saturation: SaturationRun,
+    /// How many records may have been sent by now. Connections wait for it in line, or hundreds would be woken to send
+    /// a few calls, on the cores that are being measured.
+    room: Mutex<watch::Receiver<u64>>,
     next: AtomicUsize,
     turned_away: AtomicU64,
 }
@@ -72,11 +75,11 @@ impl SaturationRun {
     /// Opens the connections; they send as many records as they are told may have been sent.
     fn begin(self, nodes: &Nodes) -> Result<(Arc<Flow>, watch::Sender<u64>, Pumps), Problem> {
         let connections = nodes.connections(if self.offered.is_some() { OFFERING_CONNECTIONS } else { CONNECTIONS });
-        let flow = Arc::new(Flow { saturation: self, next: AtomicUsize::new(0), turned_away: AtomicU64::new(0) });
         let (told, room) = watch::channel(0_u64);
+        let flow = Arc::new(Flow { saturation: self, room: room.into(), next: 0.into(), turned_away: 0.into() });
         let mut pumps = JoinSet::new();
         for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(connections)) {
-            pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow), room.clone()));
+            pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow)));
         }
         Ok((flow, told, pumps))
     }
@@ -164,13 +167,15 @@ impl Flow {
     }
 }
 
-/// Sends one call after the other; `room` tells how many records may have been sent by now.
-async fn pump(client: Client, flow: Arc<Flow>, mut room: watch::Receiver<u64>) -> Result<(), ClientError> {
+/// Sends one call after the other, as there is room.
+async fn pump(client: Client, flow: Arc<Flow>) -> Result<(), ClientError> {
     let SaturationRun { records, batch, offered, .. } = &flow.saturation;
     loop {
         let sent = || u64::try_from(flow.next.load(Ordering::Relaxed)).unwrap_or(u64::MAX);
+        let mut room = flow.room.lock().await;
         let has_room = room.wait_for(|room| sent() < *room).await.is_ok();
         let first = flow.next.fetch_add(*batch, Ordering::Relaxed);
+        drop(room);
         let mut rest: Vec<&str> = records.iter().skip(first).take(*batch).map(String::as_str).collect();
         if rest.is_empty() || !has_room {
             return Ok(());
