@@ -16,6 +16,7 @@ mod earlier;
 mod error;
 pub mod files;
 mod key_filter;
+mod merging;
 mod packs;
 mod page;
 mod pinned;

@@ -6,7 +6,10 @@ use rocksdb::{
     LruCacheOptions, Options, ReadOptions, SliceTransform, UniversalCompactOptions, WriteOptions,
 };
 
-use crate::schema::{Column, Content};
+use crate::{
+    merging,
+    schema::{Column, Content},
+};
 
 /// Blocks, indexes and filters in memory, in bytes.
 ///
@@ -37,8 +40,11 @@ const WAL_BYTES_MAX: u64 = 128 << 20;
 /// Open table files. A process has a limit of them, and connections count as well.
 const OPEN_FILES_MAX: i32 = 256;
 
-/// Threads that write out and merge; validators may have two cores.
+/// One thread writes out and one merges; validators may have two cores.
 const BACKGROUND_JOBS: i32 = 2;
+
+/// A table file goes to the disk in pieces of so many bytes, so that a vote's sync does not wait behind all of it.
+const PIECE_BYTES: u64 = 1 << 20;
 
 /// The columns whose new keys lie all over the old ones. Merged level by level, each would be written anew whole for
 /// every few files that are added; so files are merged with those of their own size, once there are so many.
@@ -68,6 +74,8 @@ const LOG_FILE_BYTES: usize = 1 << 20;
 
 /// The settings of the whole database.
 pub(crate) fn database() -> Options {
+    // Here, since no database is opened without these.
+    merging::start();
     let mut options = Options::default();
     // What is damaged is refused, at the start and in every merge.
     options.set_paranoid_checks(true);
@@ -84,6 +92,7 @@ pub(crate) fn database() -> Options {
     options.set_max_total_wal_size(WAL_BYTES_MAX);
     options.set_max_open_files(OPEN_FILES_MAX);
     options.set_max_background_jobs(BACKGROUND_JOBS);
+    options.set_bytes_per_sync(PIECE_BYTES);
     options.set_keep_log_file_num(LOG_FILES);
     options.set_max_log_file_size(LOG_FILE_BYTES);
     options
