@@ -79,6 +79,18 @@ fn the_rules_change_under_all_kinds_of_faults() {
     assert!(count / 3 <= halted, "the others went on without it in {halted} of {count} runs alone");
 }
 
+/// A node does not wait for those that it takes for unreachable. That may cost rounds, and nothing else.
+#[test]
+fn validators_agree_however_they_misjudge_who_is_there() {
+    let misjudging = |plan| Plan { misjudges: 100_000, ..plan };
+    let quiet = Plan::quiet(1, 4, 40);
+    assert!(survive(&quiet).round < survive(&misjudging(quiet)).round, "the guesses have no effect");
+    let (first, count) = (number("SEED", 0), number("SEEDS", 20));
+    for seed in first..first + count {
+        survive(&misjudging(Plan::from_seed(seed, number("HEIGHTS", 40))));
+    }
+}
+
 #[test]
 fn the_same_seed_has_the_same_trace() {
     for seed in [2, 11, 131] {

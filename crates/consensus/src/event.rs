@@ -36,7 +36,7 @@ pub enum Input {
     Wake,
     /// Records wait for a block. Sent when the first one comes in, and again after a commit if some are left.
     RecordsWaiting,
-    /// The validators of whom no proposal is expected from now on. It only shortens timeouts, so it may be wrong.
+    /// The validators of whom nothing is expected from now on. It only shortens timeouts, so it may be wrong.
     Unreachable(BTreeSet<ValidatorKey>),
     /// The answer to `Build`.
     Built {

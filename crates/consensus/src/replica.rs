@@ -309,7 +309,6 @@ impl Replica {
         };
         let (header, certificate) = *decided;
         let horizon = certificate.round.plus(ROUNDS_AHEAD_MAX);
-        self.timers.end_height(certificate.round);
         // L52
         self.tip.advance(header, certificate, next, self.timers.now());
         // L53
@@ -381,9 +380,7 @@ impl Replica {
             match output {
                 EngineOutput::Journal(entry) => self.journal(entry),
                 EngineOutput::Broadcast(message) => self.broadcast(message),
-                EngineOutput::ScheduleTimeout(timeout) => {
-                    self.timers.schedule(timeout, self.tip.next_height(), self.tip.set())
-                }
+                EngineOutput::ScheduleTimeout(timeout) => self.timers.schedule(timeout),
                 EngineOutput::CancelTimeout(timeout) => self.timers.cancel(Timer::Timeout(timeout)),
                 EngineOutput::CancelAllTimeouts => self.timers.cancel_timeouts(),
                 EngineOutput::BuildBlock(round) => self.on_block_wanted(round),
@@ -478,7 +475,7 @@ impl Replica {
     /// The height is decided (L51).
     fn commit(&mut self, block: Arc<Block>, certificate: CommitCertificate) {
         self.phase = Phase::Committing(Box::new((block.header.clone(), certificate.clone())));
-        self.timers.cancel_timeouts();
+        self.timers.end_height(certificate.round, block.records.len());
         self.outbox.commit(block, certificate);
     }
 
@@ -562,6 +559,7 @@ impl Replica {
 
     /// The effects of this turn, in order.
     fn finish(&mut self) -> Vec<Effect> {
+        self.timers.cut_short(self.tip.next_height(), self.tip.set(), &self.state.log);
         let is_idle = matches!(self.phase, Phase::Idle) && !self.checks_double_sign();
         let heartbeat = self.tip.heartbeat().filter(|_| is_idle);
         self.outbox.take(self.timers.earliest().into_iter().chain(heartbeat).min())

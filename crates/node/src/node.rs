@@ -577,6 +577,7 @@ impl Node {
             NetEvent::Disconnected { peer } => {
                 self.sync.disconnected(peer);
                 self.shared.status.disconnected(peer);
+                self.inputs.push_back(Input::Unreachable(self.peers.absent()));
             }
             NetEvent::Incompatible { peer } => {
                 let schedule = self.shared.schedule();

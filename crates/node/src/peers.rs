@@ -23,7 +23,7 @@ use crate::{
 /// How often at most the errors of one node are logged.
 const LOGGED_EVERY_MS: u64 = 10_000;
 
-/// For how long a vote shows a validator to be there, to which there is no connection: others pass its messages on.
+/// For how long a gossiped vote shows a validator to be there, to which there is no connection.
 const HEARD_FOR_MS: u64 = 500;
 
 /// The other nodes, as the loop has to do with them.
@@ -31,7 +31,7 @@ pub(crate) struct Peers {
     shared: Arc<Shared>,
     net: Handle,
     errors: PeerErrors,
-    /// The validators of whom no proposal was expected last.
+    /// The validators of whom nothing was expected last.
     absent: BTreeSet<ValidatorKey>,
     /// Whether the network has yet to be told which nodes belong to it.
     is_outdated: bool,
@@ -75,7 +75,7 @@ impl Peers {
         }
     }
 
-    /// The validators of whom no proposal is to be expected.
+    /// The validators of whom nothing is to be expected.
     ///
     /// One that is only slow is not among them: without the waits at its turns it would fall behind ever further, and
     /// could not step in when another fails.
@@ -87,7 +87,7 @@ impl Peers {
             if self.shared.is_reachable(seat, &status) {
                 seen.is_some_and(PeerStatus::abstains)
             } else {
-                seen.is_none_or(|seen| seen.voted <= Some(lately))
+                seen.is_none_or(|seen| seen.gossiped <= Some(lately))
             }
         });
         let absent: BTreeSet<ValidatorKey> = absent.map(|seat| seat.validator.key).collect();

@@ -83,6 +83,9 @@ pub struct Plan {
     pub skew_ms: u64,
     /// A million times the probability that a node finds that a block leaves records out.
     pub leaves_out: u64,
+    /// A million times the probability that a message leaves a node with a random guess of who is unreachable. The
+    /// calm does not end that.
+    pub misjudges: u64,
     /// What comes before the calm.
     pub trial: Trial,
     /// What is taken away.
@@ -116,6 +119,7 @@ impl Plan {
             partition_every_ms: *random.pick(&[0, 2_000, 6_000]),
             skew_ms: *random.pick(&[0, 50, 2_000]),
             leaves_out: *random.pick(&[0, 20_000]),
+            misjudges: 0,
             trial: Trial::Chaos,
             cut: Cut::Nothing,
             succession: false,
@@ -137,6 +141,7 @@ impl Plan {
             partition_every_ms: 0,
             skew_ms: 0,
             leaves_out: 0,
+            misjudges: 0,
             trial: Trial::Chaos,
             cut: Cut::Nothing,
             succession: false,
@@ -160,6 +165,7 @@ impl Plan {
         let test = match (self.succession, self.activation) {
             (true, _) => "validators_change",
             (_, true) => "the_rules_change",
+            (false, false) if self.misjudges > 0 => "misjudge",
             (false, false) => "one_seed",
         };
         format!(

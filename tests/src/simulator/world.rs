@@ -434,6 +434,10 @@ impl<'a> World<'a> {
     fn deliver(&mut self, to: usize, bytes: &[u8]) -> Result<(), Violation> {
         let Some(message) = self.heard_by(to, wire::decode(bytes).unwrap()) else { return Ok(()) };
         let life = self.nodes[to].life;
+        if self.plan.misjudges > 0 && self.random.chance(self.plan.misjudges) {
+            let guess = (0..self.random.between(1, 2)).map(|_| self.random.pick(&self.nodes).key).collect();
+            self.tell(to, life, Input::Unreachable(guess))?;
+        }
         self.tell(to, life, Input::Received(message))
     }
 

@@ -150,6 +150,12 @@ impl MessageLog {
         votes.filter(|noted| noted.block == vote.block).count()
     }
 
+    /// The validators of whom there is no vote in this round and step.
+    pub(crate) fn yet_to_vote(&self, round: Round, step: Step) -> impl Iterator<Item = &ValidatorKey> {
+        let votes = self.votes.get(&(round, step));
+        self.set.keys().iter().filter(move |key| votes.is_none_or(|votes| !votes.contains_key(key)))
+    }
+
     /// The votes of the highest round beyond the horizon that `count` validators have reached.
     pub(crate) fn skip_round_votes(&self, count: usize) -> Option<Vec<Vote>> {
         let mut rounds: BTreeMap<Round, BTreeMap<ValidatorKey, &Vote>> = BTreeMap::new();

@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use plenary_core::{Height, Moment, ValidatorKey};
 
-use crate::{config::Timeouts, engine::Timeout, journal::TimeoutKind, round::Round, validators::ValidatorSet};
+use crate::{
+    config::Timeouts, engine::Timeout, journal::TimeoutKind, message::Step, replica::message_log::MessageLog,
+    round::Round, validators::ValidatorSet,
+};
 
 /// The timers of a replica.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -62,24 +65,33 @@ impl Timers {
         self.unreachable = validators;
     }
 
-    /// Whether nothing is waited for in a round, since no proposal is expected.
+    /// Ends the timeouts that wait for none but unreachable validators.
     ///
-    /// That holds for as many rounds as validators may be faulty. Later ones take their whole time, so that a height
+    /// That is done in as many rounds as validators may be faulty. Later ones take their whole time, so that a height
     /// ends however wrong this node is about the others.
-    fn is_skipped(&self, (height, round): (Height, Round), set: &ValidatorSet) -> bool {
-        let is_early = usize::try_from(round.as_u32()).is_ok_and(|round| round < set.faulty());
-        is_early && self.unreachable.len() <= set.faulty() && self.unreachable.contains(&set.proposer(height, round))
+    pub(crate) fn cut_short(&mut self, height: Height, set: &ValidatorSet, log: &MessageLog) {
+        if !(1..=set.faulty()).contains(&self.unreachable.len()) {
+            return;
+        }
+        for (timer, due) in &mut self.due {
+            let Timer::Timeout(Timeout::Step(kind, round)) = *timer else { continue };
+            let lacks_proposer = self.unreachable.contains(&set.proposer(height, round));
+            let has_all_votes = |step| log.yet_to_vote(round, step).all(|key| self.unreachable.contains(key));
+            let is_in_vain = match kind {
+                TimeoutKind::Propose => lacks_proposer,
+                TimeoutKind::Prevote => has_all_votes(Step::Prevote),
+                TimeoutKind::Precommit => lacks_proposer || has_all_votes(Step::Precommit),
+            };
+            if is_in_vain && usize::try_from(round.as_u32()).is_ok_and(|round| round < set.faulty()) {
+                *due = self.now.plus_ms(1).min(*due);
+            }
+        }
     }
 
     /// Starts a timeout of the engine.
-    pub(crate) fn schedule(&mut self, timeout: Timeout, height: Height, set: &ValidatorSet) {
+    pub(crate) fn schedule(&mut self, timeout: Timeout) {
         let Timeouts { propose, vote, rebroadcast_ms, .. } = self.timeouts;
         let ms = match timeout {
-            Timeout::Step(TimeoutKind::Propose | TimeoutKind::Precommit, round)
-                if self.is_skipped((height, round), set) =>
-            {
-                1
-            }
             // L21
             Timeout::Step(TimeoutKind::Propose, round) => propose.duration_ms(self.backoff.of(round)),
             // L35, L48
@@ -121,9 +133,10 @@ impl Timers {
         Some(timer)
     }
 
-    /// The last height was decided in `round`, which sets the timeouts of the next one.
-    pub(crate) fn end_height(&mut self, round: Round) {
-        self.backoff.learn(round);
+    /// A block of so many records was decided in `round`, which sets the timeouts of the next height.
+    pub(crate) fn end_height(&mut self, round: Round, records: usize) {
+        self.cancel_timeouts();
+        self.backoff.learn(round, records);
     }
 }
 
@@ -132,6 +145,8 @@ impl Timers {
 /// If full blocks take longer than the timeout of the first round, every height
 /// would lose that round. So a height begins with the timeouts that the last one
 /// needed, and they shrink again with each height that is decided in round zero.
+/// They stay longer while blocks are large, or a busy ledger would lose a round
+/// each time that they have shrunk.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 struct Backoff(u32);
 
@@ -139,12 +154,17 @@ impl Backoff {
     /// The limit, so that the others soon recover after one validator was away.
     const MOST: u32 = 4;
 
-    /// The last height was decided in `round`.
-    fn learn(&mut self, round: Round) {
-        self.0 = match round.as_u32() {
+    /// The records of a block that count as one lost round.
+    const RECORDS: usize = 512;
+
+    /// A block of so many records was decided in `round`.
+    fn learn(&mut self, round: Round, records: usize) {
+        let by_rounds = match round.as_u32() {
             0 => self.0.saturating_sub(1),
-            lost => self.0.saturating_add(lost).min(Self::MOST),
+            lost => self.0.saturating_add(lost),
         };
+        let by_size = u32::try_from(records / Self::RECORDS).unwrap_or(Self::MOST);
+        self.0 = by_rounds.max(by_size).min(Self::MOST);
     }
 
     /// The round whose timeouts apply in `round`.
@@ -162,8 +182,17 @@ mod tests {
     fn a_height_begins_as_patient_as_the_last_one_became() {
         let mut backoff = Backoff::default();
         for (decided_in, first) in [(0, 0), (1, 1), (2, 3), (0, 2), (40, 4), (0, 3), (0, 2), (0, 1), (0, 0), (0, 0)] {
-            backoff.learn(round(decided_in));
+            backoff.learn(round(decided_in), 1);
             assert_eq!(backoff.of(round(0)), round(first), "after {decided_in}");
+        }
+    }
+
+    #[test]
+    fn patience_lasts_as_long_as_blocks_are_large() {
+        let mut backoff = Backoff::default();
+        for (records, first) in [(511, 0), (512, 1), (1_100, 2), (1_100, 2), (1, 1), (1, 0), (usize::MAX, 4)] {
+            backoff.learn(round(0), records);
+            assert_eq!(backoff.of(round(0)), round(first), "after {records}");
         }
     }
 

@@ -118,7 +118,13 @@ impl Node {
                     self.send_over_link(Some(author), wire::encode(&Message::Proposal(proposal)));
                 }
             }
-            None => self.hear(author, wire::decode(bytes)?),
+            None => {
+                let message = wire::decode(bytes)?;
+                if matches!(message, Message::Vote(_)) && !id.is_direct() {
+                    self.shared.status.update(|status| status.peer(author).gossiped = Some(clock::now()));
+                }
+                self.hear(author, message);
+            }
         }
         Ok(())
     }

@@ -27,6 +27,8 @@ pub(crate) struct PeerStatus {
     pub(crate) at: Option<Moment>,
     /// When its last vote came.
     pub(crate) voted: Option<Moment>,
+    /// When its last vote came by gossip, for which it needs no connection with this node.
+    pub(crate) gossiped: Option<Moment>,
     /// What its clock said last, in a heartbeat or a block that it proposed.
     pub(crate) clock: Option<ClockReading>,
     /// When the first reading came that has ended a silence since.

@@ -42,3 +42,36 @@ fn the_height_after_a_lost_round_waits_longer() {
     let wait = Timeouts::default().propose.duration_ms(round(1));
     assert!(has(&effects, |effect| *effect == Effect::WakeAt(bench.now.plus_ms(wait))), "{effects:?}");
 }
+
+#[test]
+fn the_height_after_a_large_block_waits_longer() {
+    let mut bench = Bench::new(4, 0);
+    bench.decide(&block_on(bench.replica.tip.header(), 1, bench.now, &[b"a record".as_slice(); 512]));
+    bench.tell(Input::RecordsWaiting);
+    assert_eq!(votes(&bench.wait(Timeouts::default().propose.duration_ms(round(1)) - 1)), []);
+    assert_eq!(votes(&bench.wait(1)), [(Prevote, None)]);
+}
+
+#[test]
+fn a_proposer_that_is_lost_during_the_wait_is_waited_for_no_longer() {
+    let mut bench = begun(&[]);
+    bench.wait(100);
+    let effects = bench.tell(Input::Unreachable([key(1)].into()));
+    assert_eq!(effects, [Effect::WakeAt(bench.now.plus_ms(1))]);
+    assert_eq!(votes(&bench.wait(1)), [(Prevote, None)]);
+}
+
+#[test]
+fn votes_are_waited_for_only_of_those_who_are_reached() {
+    // Seats one and two had the proposal in time, this one had not, and the third says nothing.
+    for (unreachable, is_cut) in [(&[3][..], true), (&[], false), (&[2], false), (&[2, 3], false)] {
+        let (mut bench, timeouts) = (begun(unreachable), Timeouts::default());
+        bench.wait(timeouts.propose.first_ms);
+        bench.hear_votes(&[1, 2], 0, Prevote, Some(bench.block(1).id()));
+        assert_eq!(votes(&bench.wait(1)) == [(Precommit, None)], is_cut, "{unreachable:?}");
+        bench.wait(timeouts.vote.first_ms);
+        bench.hear_votes(&[1, 2], 0, Precommit, None);
+        bench.wait(1);
+        assert_eq!(bench.replica.round(), Some(round(is_cut.into())), "{unreachable:?}");
+    }
+}
