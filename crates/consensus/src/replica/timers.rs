@@ -67,8 +67,8 @@ impl Timers {
 
     /// Ends the timeouts that wait for none but unreachable validators.
     ///
-    /// That is done in as many rounds as validators may be faulty. Later ones take their whole time, so that a height
-    /// ends however wrong this node is about the others.
+    /// That is done in a round for each validator that may be faulty, and one more, which may be lost otherwise. Later
+    /// ones take their whole time, so that a height ends however wrong this node is about the others.
     pub(crate) fn cut_short(&mut self, height: Height, set: &ValidatorSet, log: &MessageLog) {
         if !(1..=set.faulty()).contains(&self.unreachable.len()) {
             return;
@@ -82,7 +82,7 @@ impl Timers {
                 TimeoutKind::Prevote => has_all_votes(Step::Prevote),
                 TimeoutKind::Precommit => lacks_proposer || has_all_votes(Step::Precommit),
             };
-            if is_in_vain && usize::try_from(round.as_u32()).is_ok_and(|round| round < set.faulty()) {
+            if is_in_vain && usize::try_from(round.as_u32()).is_ok_and(|round| round <= set.faulty()) {
                 *due = self.now.plus_ms(1).min(*due);
             }
         }

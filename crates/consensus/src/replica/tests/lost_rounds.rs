@@ -11,14 +11,16 @@ fn begun(unreachable: &[u8]) -> Bench {
 }
 
 #[test]
-fn the_first_round_passes_at_once_and_the_second_takes_its_time() {
+fn two_rounds_pass_at_once_and_the_third_takes_its_time() {
     let mut bench = begun(&[1]);
-    assert_eq!(votes(&bench.wait(1)), [(Prevote, None)]);
-    bench.hear_votes(&[2, 3], 0, Prevote, None);
-    bench.hear_votes(&[2, 3], 0, Precommit, None);
-    bench.tell(Input::Unreachable([key(2)].into()));
-    bench.wait(1);
-    assert_eq!(bench.replica.round(), Some(round(1)));
+    for (lost, next_proposer) in [(0, 2), (1, 3)] {
+        assert_eq!(votes(&bench.wait(1)), [(Prevote, None)], "in round {lost}");
+        bench.hear_votes(&[2, 3], lost, Prevote, None);
+        bench.hear_votes(&[2, 3], lost, Precommit, None);
+        bench.tell(Input::Unreachable([key(next_proposer)].into()));
+        bench.wait(1);
+    }
+    assert_eq!(bench.replica.round(), Some(round(2)));
     assert_eq!(votes(&bench.wait(Timeouts::default().propose.first_ms)), []);
 }
 
