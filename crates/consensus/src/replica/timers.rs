@@ -9,6 +9,10 @@ use crate::{
     round::Round, validators::ValidatorSet,
 };
 
+/// So many records in a block can account for one step of the timeouts. A small block that took long tells of a fault,
+/// or of an idle ledger, and not of load.
+const RECORDS_PER_STEP: usize = 512;
+
 /// The timers of a replica.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Timer {
@@ -26,13 +30,22 @@ pub(crate) struct Timers {
     now: Moment,
     timeouts: Timeouts,
     backoff: Backoff,
+    /// When the last height ended.
+    ended: Moment,
     unreachable: BTreeSet<ValidatorKey>,
     due: BTreeMap<Timer, Moment>,
 }
 
 impl Timers {
     pub(crate) fn new(now: Moment, timeouts: Timeouts) -> Self {
-        Self { now, timeouts, backoff: Backoff::default(), unreachable: BTreeSet::new(), due: BTreeMap::new() }
+        Self {
+            now,
+            timeouts,
+            backoff: Backoff::default(),
+            ended: now,
+            unreachable: BTreeSet::new(),
+            due: BTreeMap::new(),
+        }
     }
 
     pub(crate) fn now(&self) -> Moment {
@@ -136,7 +149,10 @@ impl Timers {
     /// A block of so many records was decided in `round`, which sets the timeouts of the next height.
     pub(crate) fn end_height(&mut self, round: Round, records: usize) {
         self.cancel_timeouts();
-        self.backoff.learn(round, records);
+        let took_ms = self.now.ms_since(std::mem::replace(&mut self.ended, self.now));
+        let by_time = took_ms.checked_div(self.timeouts.propose.step_ms).unwrap_or(0);
+        let by_size = u64::try_from(records / RECORDS_PER_STEP).unwrap_or(u64::MAX);
+        self.backoff.learn(round, u32::try_from(by_time.min(by_size)).unwrap_or(u32::MAX));
     }
 }
 
@@ -145,8 +161,8 @@ impl Timers {
 /// If full blocks take longer than the timeout of the first round, every height
 /// would lose that round. So a height begins with the timeouts that the last one
 /// needed, and they shrink again with each height that is decided in round zero.
-/// They stay longer while blocks are large, or a busy ledger would lose a round
-/// each time that they have shrunk.
+/// They stay longer while blocks are large and slow, or a busy ledger would lose a
+/// round each time that they have shrunk.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 struct Backoff(u32);
 
@@ -154,17 +170,13 @@ impl Backoff {
     /// The limit, so that the others soon recover after one validator was away.
     const MOST: u32 = 4;
 
-    /// The records of a block that count as one lost round.
-    const RECORDS: usize = 512;
-
-    /// A block of so many records was decided in `round`.
-    fn learn(&mut self, round: Round, records: usize) {
+    /// The last height was decided in `round`, and its records took so many steps of the timeouts.
+    fn learn(&mut self, round: Round, by_load: u32) {
         let by_rounds = match round.as_u32() {
             0 => self.0.saturating_sub(1),
             lost => self.0.saturating_add(lost),
         };
-        let by_size = u32::try_from(records / Self::RECORDS).unwrap_or(Self::MOST);
-        self.0 = by_rounds.max(by_size).min(Self::MOST);
+        self.0 = by_rounds.max(by_load).min(Self::MOST);
     }
 
     /// The round whose timeouts apply in `round`.
@@ -182,18 +194,27 @@ mod tests {
     fn a_height_begins_as_patient_as_the_last_one_became() {
         let mut backoff = Backoff::default();
         for (decided_in, first) in [(0, 0), (1, 1), (2, 3), (0, 2), (40, 4), (0, 3), (0, 2), (0, 1), (0, 0), (0, 0)] {
-            backoff.learn(round(decided_in), 1);
+            backoff.learn(round(decided_in), 0);
             assert_eq!(backoff.of(round(0)), round(first), "after {decided_in}");
         }
     }
 
     #[test]
-    fn patience_lasts_as_long_as_blocks_are_large() {
-        let mut backoff = Backoff::default();
-        for (records, first) in [(511, 0), (512, 1), (1_100, 2), (1_100, 2), (1, 1), (1, 0), (usize::MAX, 4)] {
-            backoff.learn(round(0), records);
-            assert_eq!(backoff.of(round(0)), round(first), "after {records}");
-        }
+    fn patience_lasts_as_long_as_blocks_are_large_and_slow() {
+        let mut timers = Timers::new(Moment::default(), Timeouts::default());
+        let mut check = |records, took_ms, first| {
+            timers.set_clock(timers.now().plus_ms(took_ms));
+            timers.end_height(round(0), records);
+            assert_eq!(timers.backoff.of(round(0)), round(first), "after {records} in {took_ms} ms");
+        };
+        //    records, milliseconds, the round whose timeouts the next height begins with
+        check(511, 9_000, 0);
+        check(1_100, 249, 0);
+        check(1_100, 250, 1);
+        check(1_100, 9_000, 2);
+        check(1_100, 500, 2);
+        check(1, 500, 1);
+        check(usize::MAX, 9_000, 4);
     }
 
     #[test]

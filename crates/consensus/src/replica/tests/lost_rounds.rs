@@ -46,8 +46,9 @@ fn the_height_after_a_lost_round_waits_longer() {
 }
 
 #[test]
-fn the_height_after_a_large_block_waits_longer() {
+fn the_height_after_a_large_and_slow_block_waits_longer() {
     let mut bench = Bench::new(4, 0);
+    bench.wait(Timeouts::default().propose.step_ms);
     bench.decide(&block_on(bench.replica.tip.header(), 1, bench.now, &[b"a record".as_slice(); 512]));
     bench.tell(Input::RecordsWaiting);
     assert_eq!(votes(&bench.wait(Timeouts::default().propose.duration_ms(round(1)) - 1)), []);
