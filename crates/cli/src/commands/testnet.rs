@@ -1,11 +1,12 @@
 //! `plenary testnet`: starts, stops and lists the nodes of a network on this machine.
 
 use std::{
+    fs,
     path::{Path, PathBuf},
     time::Duration,
 };
 
-use plenary_core::Clock;
+use plenary_core::{Clock, Genesis};
 use plenary_procedure::values::Edition;
 use plenary_rpc::{
     answer::NodeStatus,
@@ -132,8 +133,11 @@ pub async fn start_all(network: &Testnet, screen: &mut Screen<'_>) -> Result<(),
 ///
 /// One that takes over the ledger of an earlier version says so, and has time again.
 async fn await_up(network: &Testnet, names: &[String], is_up: impl Fn(&NodeStatus) -> bool) -> Result<(), Problem> {
-    let answers = |answer| match answer {
-        Ok(status) => is_up(&status),
+    // A node without a genesis line ends, and says why.
+    let ledger_of = |name| fs::read(network.node(name).genesis()).ok().map(|line| Genesis::ledger(&line));
+    let answers = |name, answer: Result<NodeStatus, _>| match answer {
+        // A network that was started at the same moment may have got the port.
+        Ok(status) => ledger_of(name).is_none_or(|ledger| ledger == status.ledger.0) && is_up(&status),
         // It answers members alone, and tells strangers nothing else.
         Err(ClientError::Refused { data, .. }) => data.reason == "not_signed",
         Err(_) => false,
@@ -146,7 +150,7 @@ async fn await_up(network: &Testnet, names: &[String], is_up: impl Fn(&NodeStatu
             if matches!(&answer, Err(ClientError::Refused { data, .. }) if data.reason == "node_syncing") {
                 since = Instant::now();
             }
-            if answers(answer) {
+            if answers(name, answer) {
                 break;
             }
             // This one may be waiting for another, which has ended.
