@@ -109,21 +109,24 @@ pub fn runtime() -> Result<Runtime, Problem> {
 
 /// Starts the nodes that do not run, and waits until each is ready and reaches all others.
 ///
-/// A port can be taken between the moment that it is found free and the moment
+/// Another program can take a port between the moment that it is found free and the moment
 /// that a node listens on it; then all begin again with other ports.
 pub async fn start_all(network: &Testnet, screen: &mut Screen<'_>) -> Result<(), Problem> {
     let is_whole = |status: &NodeStatus| status.ready && status.reachable == status.validators;
     let mut tries = START_TRIES;
     loop {
-        for moved in network.settle_ports()? {
+        let reserved = network.settle_ports(network.names())?;
+        for moved in reserved.moved() {
             screen.say(&format!("  ports       {moved}"));
         }
         for name in network.names() {
             network.start(name).await?;
         }
         tries = tries.saturating_sub(1);
-        match await_up(network, network.names(), is_whole).await {
-            Err(_) if 0 < tries && network.lost_port()?.is_some() => network.stop(network.names()).await.map(drop)?,
+        let started = await_up(network, network.names(), is_whole).await;
+        drop(reserved);
+        match started {
+            Err(_) if 0 < tries && network.has_lost_port()? => network.stop(network.names()).await.map(drop)?,
             result => return result,
         }
     }
@@ -136,7 +139,7 @@ async fn await_up(network: &Testnet, names: &[String], is_up: impl Fn(&NodeStatu
     // A node without a genesis line ends, and says why.
     let ledger_of = |name| fs::read(network.node(name).genesis()).ok().map(|line| Genesis::ledger(&line));
     let answers = |name, answer: Result<NodeStatus, _>| match answer {
-        // A network that was started at the same moment may have got the port.
+        // A node that was started by hand at the same moment may have got the port.
         Ok(status) => ledger_of(name).is_none_or(|ledger| ledger == status.ledger.0) && is_up(&status),
         // It answers members alone, and tells strangers nothing else.
         Err(ClientError::Refused { data, .. }) => data.reason == "not_signed",
@@ -229,7 +232,7 @@ fn found(
 }
 
 fn start(network: &Testnet, names: &[String], screen: &mut Screen<'_>) -> Result<Exit, Problem> {
-    network.settle_ports()?;
+    let _reserved = network.settle_ports(names)?;
     runtime()?.block_on(async {
         for name in names {
             let word = if network.start(name).await? { "started" } else { "runs already:" };

@@ -118,6 +118,18 @@ fn taken_ports_are_replaced_and_said() {
 }
 
 #[test]
+fn a_node_that_starts_later_gets_its_port_before_the_first_starts() {
+    let machine = Machine::new();
+    machine.must("testnet up --validators 2 --bare");
+    machine.must("testnet down");
+    let url = machine.url("operator-a");
+    let _held = TcpListener::bind(url.trim_start_matches("http://")).unwrap();
+    machine.must("testnet start secretariat");
+    machine.must("testnet start operator-a");
+    assert_ne!(machine.url("operator-a"), url);
+}
+
+#[test]
 fn a_founding_that_was_interrupted_begins_anew() {
     let machine = Machine::new();
     let home = machine.network();

@@ -197,7 +197,8 @@ fn a_ledger_that_cannot_be_taken_over_stays_as_it_is() {
 fn receipts_and_dossiers_are_those_that_the_released_program_gave() {
     let machine = Machine::new();
     let node = unpack(&machine).path().display().to_string();
-    Testnet::open(&machine.network()).unwrap().settle_ports().unwrap();
+    let network = Testnet::open(&machine.network()).unwrap();
+    let _reserved = network.settle_ports(network.names()).unwrap();
     let mut running =
         machine.command(&format!("start --observer --home {node}")).stderr(Stdio::null()).spawn().unwrap();
     fs::write(machine.node("secretariat").join("pid"), running.id().to_string()).unwrap();

@@ -32,7 +32,7 @@ use crate::{
         },
         testnet::{
             folder::{self, io_of},
-            ports::{self, Ports},
+            ports::{Ports, Reservation},
         },
     },
     problem::{Problem, TestnetProblem},
@@ -276,31 +276,43 @@ impl Testnet {
         started::process(self.node(name).path()).map_or(Process::Stopped, Process::Running)
     }
 
-    /// Replaces ports that other programs have taken, if no node runs; gives a message for each.
-    pub fn settle_ports(&self) -> Result<Vec<String>, Problem> {
-        match self.lost_port()? {
-            None => Ok(Vec::new()),
-            Some(_) if self.names.iter().all(|name| self.process(name) == Process::Stopped) => self.assign_ports(),
-            // The others know the node by this port, and some of them run.
-            Some((name, port)) => Err(TestnetProblem::PortTaken { name, port }.into()),
-        }
-    }
-
-    /// The first stopped node whose port is taken by another program.
-    pub fn lost_port(&self) -> Result<Option<(String, u16)>, Problem> {
-        for name in self.names.iter().filter(|name| self.process(name) == Process::Stopped) {
-            let config = self.config(name)?;
-            if let Some(port) = Ports::of(&config).taken() {
-                return Ok(Some((name.clone(), port)));
+    /// Reserves the ports of nodes that are to start; those that are taken are replaced, if no node runs.
+    pub fn settle_ports(&self, names: &[String]) -> Result<Reservation, Problem> {
+        let is_down = self.names.iter().all(|name| self.process(name) == Process::Stopped);
+        // This is the last chance for the nodes that start later.
+        for later in self.names.iter().filter(|name| is_down && !names.contains(name)) {
+            if !Ports::of(&self.config(later)?).are_free() {
+                return self.assign_ports();
             }
         }
-        Ok(None)
+        match self.reserve_ports(names)? {
+            Ok(reserved) => Ok(reserved),
+            Err(_) if is_down => self.assign_ports(),
+            // The others know the node by this port, and some of them run.
+            Err(taken) => Err(taken.into()),
+        }
     }
 
-    /// Gives each node ports that are free now; says which ones are not the usual.
-    fn assign_ports(&self) -> Result<Vec<String>, Problem> {
-        let (found, moved) = ports::find(&self.names)?;
-        self.set_ports(&found).map(|()| moved)
+    /// Whether another program has taken the port of a stopped node.
+    pub fn has_lost_port(&self) -> Result<bool, Problem> {
+        Ok(self.reserve_ports(&self.names)?.is_err())
+    }
+
+    /// The ports of those of the nodes that are stopped, or the first that is taken.
+    fn reserve_ports(&self, names: &[String]) -> Result<Result<Reservation, TestnetProblem>, Problem> {
+        let mut reserved = Reservation::default();
+        for name in names.iter().filter(|name| self.process(name) == Process::Stopped) {
+            if let Err(port) = reserved.keep(Ports::of(&self.config(name)?)) {
+                return Ok(Err(TestnetProblem::PortTaken { name: name.clone(), port }));
+            }
+        }
+        Ok(Ok(reserved))
+    }
+
+    /// Gives each node ports that are free now.
+    fn assign_ports(&self) -> Result<Reservation, Problem> {
+        let mut reserved = Reservation::default();
+        self.set_ports(&reserved.find(&self.names)?).map(|()| reserved)
     }
 
     /// Gives each node its ports, in the order of their names, and tells the others where it is.

@@ -1,6 +1,9 @@
 //! The ports of a network's nodes: the usual ones or, where those are taken, others.
 
-use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::{
+    io::ErrorKind,
+    net::{Ipv4Addr, SocketAddr, TcpListener, UdpSocket},
+};
 
 use plenary_node::config::Config;
 
@@ -41,43 +44,74 @@ impl Ports {
         Self { web: config.web.listen, net: config.net.listen, ops: config.ops.listen }
     }
 
-    /// The first one that something else listens on.
-    pub fn taken(self) -> Option<u16> {
-        [self.web, self.net, self.ops].into_iter().map(|address| address.port()).find(|port| !is_free(*port))
+    /// Whether nothing listens on any of them.
+    pub fn are_free(self) -> bool {
+        self.numbers().all(is_free)
+    }
+
+    fn numbers(self) -> impl Iterator<Item = u16> {
+        [self.web, self.net, self.ops].into_iter().map(|address| address.port())
     }
 }
 
-/// Ports for each node that are free now, and a line on each that is not the usual one.
-pub fn find(names: &[String]) -> Result<(Vec<Ports>, Vec<String>), TestnetProblem> {
-    let mut search = Search::default();
-    let mut found = Vec::new();
-    for (at, name) in (0..).zip(names) {
-        let usual = Ports::usual(at);
-        let mut near = |port| search.near(port, name);
-        found.push(Ports { web: near(usual.web)?, net: near(usual.net)?, ops: near(usual.ops)? });
-    }
-    Ok((found, search.moved))
-}
-
-/// Ports that were given out already, and which of them are not the usual ones.
+/// Ports that were found free, and that no other network finds free until this is dropped.
+///
+/// A node listens some time after its port was chosen. Until then the UDP port of the same number is held for it: that
+/// is in no node's way, holds for all users of the machine, and ends with this process.
 #[derive(Default)]
-struct Search {
-    given: Vec<u16>,
+pub struct Reservation {
+    /// Without a socket where the system allows none.
+    held: Vec<(u16, Option<UdpSocket>)>,
     moved: Vec<String>,
 }
 
-impl Search {
+impl Reservation {
+    /// A line on each port that was found in the place of a usual one.
+    pub fn moved(&self) -> &[String] {
+        &self.moved
+    }
+
+    /// Reserves a node's ports, or names the first that is taken.
+    pub fn keep(&mut self, ports: Ports) -> Result<(), u16> {
+        // Nodes at different addresses may have the same number.
+        ports.numbers().find(|port| !self.has(*port) && !self.reserve(*port)).map_or(Ok(()), Err)
+    }
+
+    /// Reserves ports for each node.
+    pub fn find(&mut self, names: &[String]) -> Result<Vec<Ports>, TestnetProblem> {
+        let mut found = Vec::new();
+        for (at, name) in (0..).zip(names) {
+            let usual = Ports::usual(at);
+            let mut near = |port| self.near(port, name);
+            found.push(Ports { web: near(usual.web)?, net: near(usual.net)?, ops: near(usual.ops)? });
+        }
+        Ok(found)
+    }
+
     /// The usual port or, if that is taken, one well above it that is free.
     fn near(&mut self, usual: SocketAddr, name: &str) -> Result<SocketAddr, TestnetProblem> {
         let usual = usual.port();
         let mut candidates = (0..TRIES).map(|step| usual.saturating_add(step.saturating_mul(10)));
-        let free = candidates.find(|port| !self.given.contains(port) && is_free(*port));
+        let free = candidates.find(|port| !self.has(*port) && self.reserve(*port));
         let port = free.ok_or(TestnetProblem::NoPort(usual))?;
-        self.given.push(port);
         if port != usual {
             self.moved.push(format!("{name}: port {usual} is taken, {port} is used"));
         }
         Ok(address(port))
+    }
+
+    fn has(&self, port: u16) -> bool {
+        self.held.iter().any(|(held, _)| *held == port)
+    }
+
+    fn reserve(&mut self, port: u16) -> bool {
+        // First, since to try the port itself would take it from a node that is just beginning to listen.
+        let socket = UdpSocket::bind(address(port));
+        let is_taken = socket.as_ref().is_err_and(|error| error.kind() == ErrorKind::AddrInUse) || !is_free(port);
+        if !is_taken {
+            self.held.push((port, socket.ok()));
+        }
+        !is_taken
     }
 }
 
@@ -97,12 +131,21 @@ mod tests {
     fn a_taken_port_is_replaced_and_said() {
         let held = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let usual = held.local_addr().unwrap();
-        let mut search = Search::default();
+        let mut search = Reservation::default();
         let found = search.near(usual, "operator-a").unwrap();
         assert!(found.port() != usual.port() && is_free(found.port()));
         let said = format!("operator-a: port {} is taken, {} is used", usual.port(), found.port());
         assert_eq!(search.moved, [said]);
         assert_ne!(search.near(usual, "regulator-b").unwrap(), found, "a port is given once");
-        assert_eq!(Ports { web: found, net: usual, ops: found }.taken(), Some(usual.port()));
+        assert_eq!(search.keep(Ports { web: found, net: usual, ops: found }), Err(usual.port()));
+    }
+
+    #[test]
+    fn a_port_is_no_other_networks_before_its_node_listens() {
+        let (mut first, mut second) = (Reservation::default(), Reservation::default());
+        // Apart from the ports of nodes and of other tests.
+        let port = first.near(address(7_000), "secretariat").unwrap();
+        assert_eq!(second.keep(Ports { web: port, net: port, ops: port }), Err(port.port()));
+        assert_ne!(second.near(port, "secretariat").unwrap(), port);
     }
 }
