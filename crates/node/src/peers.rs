@@ -16,15 +16,11 @@ use crate::{
     shared::{
         Shared,
         statement::{Heartbeat, Statement},
-        status::PeerStatus,
     },
 };
 
 /// How often at most the errors of one node are logged.
 const LOGGED_EVERY_MS: u64 = 10_000;
-
-/// For how long a gossiped vote shows a validator to be there, to which there is no connection.
-const HEARD_FOR_MS: u64 = 500;
 
 /// The other nodes, as the loop has to do with them.
 pub(crate) struct Peers {
@@ -80,16 +76,9 @@ impl Peers {
     /// One that is only slow is not among them: without the waits at its turns it would fall behind ever further, and
     /// could not step in when another fails.
     pub(crate) fn absent(&mut self) -> BTreeSet<ValidatorKey> {
-        let (status, schedule, lately) =
-            (self.shared.status.get(), self.shared.schedule(), clock::now().minus_ms(HEARD_FOR_MS));
-        let absent = schedule.current.seats.iter().filter(|seat| {
-            let seen = status.peers.get(&seat.peer);
-            if self.shared.is_reachable(seat, &status) {
-                seen.is_some_and(PeerStatus::abstains)
-            } else {
-                seen.is_none_or(|seen| seen.gossiped <= Some(lately))
-            }
-        });
+        let (status, schedule, now) = (self.shared.status.get(), self.shared.schedule(), clock::now());
+        let others = schedule.current.seats.iter().filter(|seat| !self.shared.is_own(seat));
+        let absent = others.filter(|seat| status.peers.get(&seat.peer).is_none_or(|seen| seen.is_absent(now)));
         let absent: BTreeSet<ValidatorKey> = absent.map(|seat| seat.validator.key).collect();
         if absent != self.absent {
             let validators = Vec::from_iter(absent.iter().map(|validator| self.shared.name_of(validator)));

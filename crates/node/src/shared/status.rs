@@ -45,6 +45,9 @@ const SILENT_FOR: Duration = Duration::from_secs(4);
 /// Until then after a silence, what comes may have waited for a line or for this node.
 const LATE_FOR: Duration = Duration::from_secs(2);
 
+/// For how long a gossiped vote shows a validator to be there, to which there is no connection.
+const HEARD_FOR_MS: u64 = 500;
+
 impl PeerStatus {
     /// Takes note of what its clock has said, unless that may be old: this machine's clock would seem to be ahead.
     pub(crate) fn read_clock(&mut self, reading: ClockReading) {
@@ -61,8 +64,13 @@ impl PeerStatus {
     }
 
     /// Whether it has said last that it takes no part.
-    pub(crate) fn abstains(&self) -> bool {
+    fn abstains(&self) -> bool {
         self.program.as_ref().and_then(|statement| statement.heartbeat).is_some_and(|heartbeat| heartbeat.abstains)
+    }
+
+    /// Whether nothing is to be expected of it.
+    pub(crate) fn is_absent(&self, now: Moment) -> bool {
+        if self.is_reachable() { self.abstains() } else { self.gossiped <= Some(now.minus_ms(HEARD_FOR_MS)) }
     }
 
     /// Whether it can be counted on for the next block.
@@ -247,6 +255,16 @@ mod tests {
         tokio::time::advance(Duration::from_secs(1)).await;
         assert!(!frozen.is_reachable() && !frozen.votes());
         assert!(older.votes(), "a program without heartbeats is judged by its connection");
+    }
+
+    #[test]
+    fn a_node_is_absent_once_its_connection_closes_unless_its_votes_are_passed_on() {
+        let now = crate::testing::NOW;
+        let connected = PeerStatus { since: Some(now), at: Some(now), voted: Some(now), ..PeerStatus::default() };
+        let closed = PeerStatus { since: None, ..connected.clone() };
+        assert!(!connected.is_absent(now) && closed.is_absent(now));
+        let passed_on = PeerStatus { gossiped: Some(now), ..closed };
+        assert_eq!([499, 500].map(|ms| passed_on.is_absent(now.plus_ms(ms))), [false, true]);
     }
 
     #[tokio::test(start_paused = true)]
