@@ -7,10 +7,12 @@
 
 use std::{
     collections::BTreeMap,
+    env,
     fs::{self, File, Permissions},
     os::unix::fs::{FileExt as _, FileTypeExt as _, MetadataExt as _, PermissionsExt as _},
     path::{Path, PathBuf},
     process::Command,
+    thread,
 };
 
 use crate::random::Random;
@@ -58,6 +60,9 @@ impl Shim {
         if let Some((end, syncs)) = disk.fails_after {
             command.env("UNSYNCED_FAILS", end).env("UNSYNCED_FAILS_AFTER", syncs.to_string());
         }
+        if let Some(sync) = disk.fails_before {
+            command.env("UNSYNCED_FAILS_BEFORE", sync.to_string());
+        }
     }
 }
 
@@ -67,14 +72,18 @@ pub enum Cut {
     /// Nothing of it.
     Nothing,
     /// Some pages and some entries of folders, in no order, as this seed has it.
+    ///
+    /// Two things hold, as in a file system with a journal. What was renamed has its old name or its new one. And a
+    /// file takes another's place no sooner than synced files beside it get their names; RocksDB relies on that.
     Some(u64),
 }
 
 /// A file or a folder, by its inode.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-enum Item {
-    File { inode: u64, mode: u32 },
-    Folder { inode: u64 },
+struct Item {
+    inode: u64,
+    mode: u32,
+    is_folder: bool,
 }
 
 /// What the disk under one home holds for certain.
@@ -82,6 +91,7 @@ pub struct Disk {
     folder: PathBuf,
     root: u64,
     fails_after: Option<(&'static str, u32)>,
+    fails_before: Option<u32>,
 }
 
 /// What a disk has seen of its node.
@@ -96,6 +106,10 @@ pub struct Seen {
 struct Rebuilding<'a> {
     disk: &'a Disk,
     chance: Option<Random>,
+    /// By inode, where a file or folder was at the end.
+    places: BTreeMap<u64, PathBuf>,
+    /// By inode, whether the last change of its name has reached the disk.
+    named: BTreeMap<u64, bool>,
 }
 
 impl Disk {
@@ -104,7 +118,8 @@ impl Disk {
         for part in ["files", "dirs", "kept"] {
             fs::create_dir_all(folder.join(part)).unwrap();
         }
-        let disk = Self { folder: folder.to_path_buf(), root: fs::metadata(home).unwrap().ino(), fails_after: None };
+        let root = fs::metadata(home).unwrap().ino();
+        let disk = Self { folder: folder.to_path_buf(), root, fails_after: None, fails_before: None };
         disk.take(home, disk.root);
         disk
     }
@@ -115,6 +130,12 @@ impl Disk {
         Self { fails_after: Some((end, syncs)), ..self }
     }
 
+    /// The same disk, whose node is killed when it asks for this sync, counted from 1: most is at stake then.
+    #[must_use]
+    pub fn failing_before(self, sync: u32) -> Self {
+        Self { fails_before: Some(sync), ..self }
+    }
+
     /// Whether that moment has come.
     pub fn has_failed(&self) -> bool {
         self.folder.join("failed").exists()
@@ -122,18 +143,14 @@ impl Disk {
 
     fn take(&self, path: &Path, inode: u64) {
         let mut listing = String::new();
-        for (name, item) in live(path) {
+        for (name, Item { inode, mode, is_folder }) in live(path) {
             let path = path.join(&name);
-            match item {
-                Item::Folder { inode } => {
-                    self.take(&path, inode);
-                    listing.push_str(&format!("d {inode} 0 {name}\n"));
-                }
-                Item::File { inode, mode } => {
-                    write(&self.file(inode), &fs::read(&path).unwrap());
-                    listing.push_str(&format!("f {inode} {mode:o} {name}\n"));
-                }
+            if is_folder {
+                self.take(&path, inode);
+            } else {
+                write(&self.file(inode), &fs::read(&path).unwrap());
             }
+            listing.push_str(&format!("{} {inode} {mode:o} {name}\n", if is_folder { 'd' } else { 'f' }));
         }
         fs::write(self.folder.join("dirs").join(inode.to_string()), listing).unwrap();
     }
@@ -146,7 +163,8 @@ impl Disk {
             Cut::Some(seed) => Some(Random::new(seed)),
         };
         let after = home.with_extension("after");
-        Rebuilding { disk: &self, chance }.folder(self.root, Some(home), &after);
+        Rebuilding { disk: &self, chance, places: places(self.root, home), named: BTreeMap::new() }
+            .folder(self.root, &after);
         fs::remove_dir_all(home).unwrap();
         fs::rename(&after, home).unwrap();
         fs::remove_dir_all(&self.folder).unwrap();
@@ -172,9 +190,8 @@ impl Disk {
         let item = |line: &str| {
             let words: Vec<&str> = line.splitn(4, ' ').collect();
             let [kind, inode, mode, name] = words[..] else { panic!("{line}") };
-            let inode = inode.parse().unwrap();
-            let file = Item::File { inode, mode: u32::from_str_radix(mode, 8).unwrap() };
-            (name.to_owned(), if kind == "d" { Item::Folder { inode } } else { file })
+            let (inode, mode) = (inode.parse().unwrap(), u32::from_str_radix(mode, 8).unwrap());
+            (name.to_owned(), Item { inode, mode, is_folder: kind == "d" })
         };
         text.lines().map(item).collect()
     }
@@ -185,32 +202,41 @@ impl Rebuilding<'_> {
         self.chance.as_mut().is_some_and(Random::coin)
     }
 
+    fn has_last_name(&mut self, item: &Item) -> bool {
+        let coin = self.coin();
+        *self.named.entry(item.inode).or_insert(coin)
+    }
+
     /// Puts a folder together from its synced entries and, as chance has it, from those it had at the end.
-    fn folder(&mut self, inode: u64, at: Option<&Path>, target: &Path) {
+    fn folder(&mut self, inode: u64, target: &Path) {
         fs::create_dir(target).unwrap();
         let synced = self.disk.listing(inode);
-        let last = at.map(live).unwrap_or_default();
+        let last = self.places.get(&inode).map(|place| live(place)).unwrap_or_default();
+        let mut replacing = last.iter().filter(|(name, item)| synced.get(*name).is_some_and(|old| old != *item));
+        if replacing.any(|(_, item)| self.has_last_name(item)) {
+            let new = last.iter().filter(|(name, _)| !synced.contains_key(*name)).map(|(_, item)| item.inode);
+            self.named.extend(new.filter(|inode| self.disk.file(*inode).exists()).map(|inode| (inode, true)));
+        }
         let names: std::collections::BTreeSet<&String> = synced.keys().chain(last.keys()).collect();
         for name in names {
             let (synced, last) = (synced.get(name), last.get(name));
-            let chosen = if synced != last && self.coin() { last } else { synced };
-            let path = at.filter(|_| chosen == last).map(|at| at.join(name));
-            match chosen {
-                Some(Item::Folder { inode }) => self.folder(*inode, path.as_deref(), &target.join(name)),
-                Some(Item::File { inode, mode }) => {
-                    let bytes = self.content(*inode, path.as_deref());
-                    write(&target.join(name), &bytes);
-                    fs::set_permissions(target.join(name), Permissions::from_mode(*mode)).unwrap();
-                }
-                None => {}
+            let is_changed = synced != last && last.or(synced).is_some_and(|item| self.has_last_name(item));
+            let Some(chosen) = (if is_changed { last } else { synced }) else { continue };
+            let target = target.join(name);
+            if chosen.is_folder {
+                self.folder(chosen.inode, &target);
+            } else {
+                write(&target, &self.content(chosen.inode));
             }
+            fs::set_permissions(target, Permissions::from_mode(chosen.mode)).unwrap();
         }
     }
 
     /// The synced bytes of a file, with some of the pages that it had at the end.
-    fn content(&mut self, inode: u64, at: Option<&Path>) -> Vec<u8> {
+    fn content(&mut self, inode: u64) -> Vec<u8> {
         let mut bytes = fs::read(self.disk.file(inode)).unwrap_or_default();
-        let Some(last) = at.filter(|_| self.chance.is_some()).map(|at| fs::read(at).unwrap()) else { return bytes };
+        let Some(place) = self.places.get(&inode).filter(|_| self.chance.is_some()) else { return bytes };
+        let last = fs::read(place).unwrap();
         if bytes.len() != last.len() && self.coin() {
             bytes.resize(last.len(), 0);
         }
@@ -224,13 +250,57 @@ impl Rebuilding<'_> {
     }
 }
 
+/// Each sync's number, once with each kind of cut; `PLENARY_SEED` gives other cuts.
+pub fn cuts() -> impl Iterator<Item = (u32, Cut)> {
+    let mut random = Random::new(env::var("PLENARY_SEED").map_or(0, |seed| seed.parse().unwrap()));
+    (1..).flat_map(move |sync| [(sync, Cut::Nothing), (sync, Cut::Some(random.number()))])
+}
+
+/// Cuts the power before each sync of `work`, and after its end. Each time, `prepare` fills a new folder, and `check`
+/// gets what is left of it.
+///
+/// `work` is done in a process that runs the calling test again, so a test calls this once.
+pub fn cut_before_each_sync(prepare: impl Fn(&Path), work: impl Fn(&Path), check: impl Fn(&Path)) {
+    if let Some(home) = env::var_os("UNSYNCED_HOME") {
+        return work(Path::new(&home));
+    }
+    let folder = tempfile::tempdir().unwrap();
+    let (home, shim) = (folder.path().canonicalize().unwrap().join("home"), Shim::compile(folder.path(), None));
+    for (sync, cut) in cuts() {
+        eprintln!("before sync {sync}: {cut:?}");
+        fs::create_dir(&home).unwrap();
+        prepare(&home);
+        let disk = Disk::begin(&home, &folder.path().join("disk")).failing_before(sync);
+        let mut test = Command::new(env::current_exe().unwrap());
+        shim.preload(test.args(["--exact", thread::current().name().unwrap()]), &home, &disk);
+        let done = test.output().unwrap();
+        assert_ne!(done.status.success(), disk.has_failed(), "{done:?}");
+        assert_eq!(disk.cut(&home, cut).complaints, "");
+        check(&home);
+        if done.status.success() {
+            return assert!(1 < sync, "the disk has seen nothing of the work");
+        }
+        fs::remove_dir_all(&home).unwrap();
+    }
+}
+
+/// Copies a folder with its permissions, as an operator does.
+pub fn copy_folder(from: &Path, to: &Path) {
+    assert!(Command::new("cp").arg("-a").args([from, to]).status().unwrap().success());
+}
+
+/// The paths of a file or folder and of all that is in it, by inode.
+fn places(inode: u64, path: &Path) -> BTreeMap<u64, PathBuf> {
+    let entries = path.is_dir().then(|| live(path)).into_iter().flatten();
+    entries.flat_map(|(name, item)| places(item.inode, &path.join(name))).chain([(inode, path.to_owned())]).collect()
+}
+
 /// The entries of a folder as they are, without the socket that a node makes anew at each start.
 fn live(folder: &Path) -> BTreeMap<String, Item> {
     let entry = |entry: std::io::Result<fs::DirEntry>| {
         let entry = entry.unwrap();
         let data = entry.metadata().unwrap();
-        let (inode, mode) = (data.ino(), data.mode() & 0o7777);
-        let item = if data.is_dir() { Item::Folder { inode } } else { Item::File { inode, mode } };
+        let item = Item { inode: data.ino(), mode: data.mode() & 0o7777, is_folder: data.is_dir() };
         (!data.file_type().is_socket()).then(|| (entry.file_name().into_string().unwrap(), item))
     };
     fs::read_dir(folder).unwrap().filter_map(entry).collect()
@@ -241,7 +311,7 @@ fn write(path: &Path, bytes: &[u8]) {
     let file = File::create(path).unwrap();
     file.set_len(u64::try_from(bytes.len()).unwrap()).unwrap();
     for (number, page) in (0_u64..).zip(bytes.chunks(PAGE)) {
-        if page.iter().any(|byte| *byte != 0) {
+        if ![0; PAGE].starts_with(page) {
             file.write_all_at(page, number * u64::try_from(PAGE).unwrap()).unwrap();
         }
     }

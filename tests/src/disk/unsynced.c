@@ -15,7 +15,8 @@
  * UNSYNCED_LIES, syncs of paths with that end succeed and nothing is kept of
  * what lies at UNSYNCED_LIES_FROM or behind it. With UNSYNCED_FAILS, the
  * process is killed once UNSYNCED_FAILS_AFTER syncs of paths with that end are
- * done, before it hears of the last.
+ * done, before it hears of the last. With UNSYNCED_FAILS_BEFORE, it is killed
+ * when it asks for the sync with that number, of whatever path.
  *
  * Between two syncs of a file only the range that was written is remembered;
  * the rest of it equals what is on the disk.
@@ -50,7 +51,7 @@ static char home[PATH_MAX / 2], disk[PATH_MAX / 2];
 static size_t home_length;
 static const char *lies, *fails;
 static off_t lies_from;
-static long fails_after;
+static long fails_after, fails_before;
 static struct range ranges[FILES_MAX];
 static size_t range_count;
 static long journal_syncs, wal_syncs, table_syncs, folder_syncs, other_syncs;
@@ -73,6 +74,8 @@ __attribute__((constructor)) static void begin(void)
 	fails = getenv("UNSYNCED_FAILS");
 	if (fails && getenv("UNSYNCED_FAILS_AFTER"))
 		fails_after = atol(getenv("UNSYNCED_FAILS_AFTER"));
+	if (getenv("UNSYNCED_FAILS_BEFORE"))
+		fails_before = atol(getenv("UNSYNCED_FAILS_BEFORE"));
 	strcpy(home, from);
 	home_length = strlen(home);
 }
@@ -292,6 +295,8 @@ static int keep(int fd, long call)
 		return syscall(call, fd);
 	int saved = errno;
 	pthread_mutex_lock(&platter);
+	if (--fails_before == 0)
+		fail();
 	count(path, S_ISDIR(status.st_mode));
 	int ok = 1, lied = ends_with(path, lies);
 	if (S_ISDIR(status.st_mode))
@@ -457,17 +462,18 @@ int creat(const char *path, mode_t mode)
 	return open_at(AT_FDCWD, path, O_WRONLY | O_CREAT | O_TRUNC, mode);
 }
 
-/* Links what is about to lose its name, so that its inode is not given to another file. */
+/* Links or keeps open what is about to lose its name, so that its inode is not given to another file. */
 static void hold(int folder, const char *path)
 {
 	char full[PATH_MAX], kept[PATH_MAX];
 	struct stat status;
 	int saved = errno;
 
-	if (home_length && resolve(folder, path, full) && is_inside(full) && lstat(full, &status) == 0 &&
-	    S_ISREG(status.st_mode)) {
+	if (home_length && resolve(folder, path, full) && is_inside(full) && lstat(full, &status) == 0) {
 		snprintf(kept, sizeof kept, "%s/kept/%ju", disk, (uintmax_t)status.st_ino);
-		if (link(full, kept) && errno != EEXIST)
+		if (S_ISDIR(status.st_mode) && open(full, O_RDONLY | O_CLOEXEC) < 0)
+			complain("not held", full);
+		if (S_ISREG(status.st_mode) && link(full, kept) && errno != EEXIST)
 			complain("not held", full);
 	}
 	errno = saved;
@@ -482,6 +488,11 @@ int unlinkat(int folder, const char *path, int flags)
 int unlink(const char *path)
 {
 	return unlinkat(AT_FDCWD, path, 0);
+}
+
+int rmdir(const char *path)
+{
+	return unlinkat(AT_FDCWD, path, AT_REMOVEDIR);
 }
 
 int remove(const char *path)

@@ -12,6 +12,7 @@ use std::{
 use plenary_cli::commands::testnet::network::VALIDATORS;
 use plenary_node::config::FILE_NAME;
 use plenary_rpc::answer::SubmissionState;
+use plenary_tests::disk::copy_folder;
 use tokio::time::{sleep, timeout};
 
 use crate::{
@@ -188,10 +189,6 @@ async fn a_home_that_was_copied_back_contradicts_nothing() {
     let cosigns = log.lines().filter_map(|line| line.split_once("the log was cosigned size="));
     let earlier = cosigns.filter(|(_, size)| size.trim().parse::<u64>().unwrap() < cosigned);
     assert_eq!(earlier.count(), 0, "it cosigned up to {cosigned} before: {log}");
-}
-
-fn copy_folder(from: &Path, to: &Path) {
-    assert!(Command::new("cp").arg("-a").args([from, to]).status().unwrap().success());
 }
 
 fn shown(path: &Path) -> String {

@@ -22,6 +22,7 @@ use plenary_node::{
     quietly,
 };
 use plenary_store::files::is_of_a_store;
+use plenary_tests::disk::{Disk, Shim, cuts};
 use serde_json::Value;
 
 use crate::machine::Machine;
@@ -150,6 +151,28 @@ fn whatever_ends_an_upgrade_the_next_start_goes_on() {
     for (step, left) in steps.iter().enumerate() {
         put(&home, left);
         check(&machine, &home, &expected, &format!("step {step}"));
+    }
+}
+
+#[test]
+fn an_upgrade_may_lose_its_power_before_any_sync() {
+    let machine = Machine::new();
+    let home = Home::new(unpack(&machine).path().canonicalize().unwrap());
+    let (released, shim) = (stores(&home), Shim::compile(&machine.path("."), None));
+    let expected = inspect(&home, &mut quietly).unwrap();
+    for (sync, cut) in cuts() {
+        put(&home, &released);
+        let disk = Disk::begin(&home.data(), &machine.path("disk")).failing_before(sync);
+        let mut verify = Command::new(env!("CARGO_BIN_EXE_plenary"));
+        shim.preload(verify.args(["verify", "home"]).arg(home.path()), &home.data(), &disk);
+        let verified = verify.output().unwrap();
+        assert_ne!(verified.status.success(), disk.has_failed(), "{verified:?}");
+        assert_eq!(disk.cut(&home.data(), cut).complaints, "");
+        check(&machine, &home, &expected, &format!("before sync {sync}: {cut:?}"));
+        if verified.status.success() {
+            assert!(10 < sync, "the disk has not seen the upgrade");
+            break;
+        }
     }
 }
 

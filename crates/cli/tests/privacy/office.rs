@@ -16,6 +16,7 @@ use plenary_rpc::{
     answer::{ErasureLine, Participant, SubmissionState},
     client::ClientError,
 };
+use plenary_tests::disk::copy_folder;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -357,8 +358,7 @@ impl Office {
 /// Copies a folder with its permissions, as an operator does.
 fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to.parent().unwrap()).unwrap();
-    let copied = Command::new("cp").arg("-a").arg(from).arg(to).status().unwrap();
-    assert!(copied.success());
+    copy_folder(from, to);
     if let Some(vault) = to.parent().filter(|folder| folder.ends_with("vault")) {
         use std::os::unix::fs::PermissionsExt as _;
         fs::set_permissions(vault, fs::Permissions::from_mode(0o700)).unwrap();
