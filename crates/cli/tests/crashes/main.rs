@@ -25,7 +25,7 @@ use plenary_rpc::{
 };
 use plenary_store::Store;
 use plenary_tests::{
-    disk::{Cut, Disk, Lie, Shim},
+    disk::{Cut, Disk, Lie, Shim, copy_folder, cuts},
     random::Random,
 };
 use tokio::{runtime::Runtime, time::sleep};
@@ -325,25 +325,32 @@ fn a_journal_is_not_written_on_top_of_blocks_that_a_power_cut_can_take() {
 #[test]
 fn a_founding_that_is_cut_short_is_begun_again() {
     let (_alone, runtime) = alone();
-    let mut random = Random::new(seed(5));
     runtime.block_on(async {
         let mut network = Network::found();
         let shim = Shim::compile(network.folder(), None);
-        let disk = network.folder().join("disk");
+        let [disk, unused] = ["disk", "unused"].map(|name| network.folder().join(name));
         let node = &mut network.nodes[0];
-        for cut in 0..CUTS * 2 {
-            node.disk = Some(Disk::begin(&node.home, &disk));
+        copy_folder(&node.home, &unused);
+        for (sync, cut) in cuts() {
+            eprintln!("before sync {sync}: {cut:?}");
+            node.disk = Some(Disk::begin(&node.home, &disk).failing_before(sync));
             node.start(Some(&shim));
-            // Nothing is waited for: the store is founded in these very moments.
-            sleep(Duration::from_millis(random.between(0, 150))).await;
+            let has_started = until("the power cut, or an answer", async || {
+                let answers = node.client().health().await.is_ok();
+                (answers || node.disk.as_ref()?.has_failed()).then_some(answers)
+            })
+            .await;
             node.kill();
-            let cut = if cut % 2 == 0 { Cut::Nothing } else { Cut::Some(random.number()) };
-            node.disk.take().unwrap().cut(&node.home, cut);
+            assert_eq!(node.disk.take().unwrap().cut(&node.home, cut).complaints, "");
             node.start(None);
             node.answers().await;
             node.kill();
-            // Alone it has signed nothing, so it may be founded again.
-            fs::remove_dir_all(node.home.join("data")).unwrap();
+            if has_started {
+                assert!(10 < sync, "the disk has not seen the founding");
+                break;
+            }
+            fs::remove_dir_all(&node.home).unwrap();
+            copy_folder(&unused, &node.home);
         }
     });
 }

@@ -22,6 +22,7 @@ use plenary_store::files::{CURRENT, is_of_a_store};
 
 use super::{Home, HomeError, hand_over, hand_over_all, make_folder, sync_parent};
 
+const BEGUN: &str = "data.begun";
 const NEW: &str = "ledger.new";
 const REPLACED: &str = "CURRENT.replaced";
 const WHOLE: &str = "ledger.whole";
@@ -45,7 +46,13 @@ impl Home {
     /// Gives that folder, without what an interrupted attempt has left there.
     pub(crate) fn begin_ledger(&self) -> Result<PathBuf, HomeError> {
         let new = self.new_ledger();
-        self.in_data(|_| {
+        self.in_data(|data| {
+            if !data.exists() {
+                // Left empty, `data` would be taken for the place of a disk that is away.
+                let begun = data.with_file_name(BEGUN);
+                make_folder(&begun.join(NEW))?;
+                rename(&begun, data)?;
+            }
             make_folder(&new)?;
             fs::read_dir(&new)?.try_for_each(|file| fs::remove_file(file?.path()))
         })?;
