@@ -69,6 +69,9 @@ pub const PACKAGED: &str = "/var/lib/plenary";
 /// What the files of cosigning keys begin with, before their number.
 const COSIGNER: &str = "cosigner-";
 
+/// A cosigning key while it is overwritten.
+const DESTROYING: &str = "cosigner.destroying";
+
 /// The keys of a validator, each for one purpose.
 pub struct Keys {
     /// Signs what makes blocks final.
@@ -248,8 +251,19 @@ impl Home {
         Ok((number, key))
     }
 
-    /// Overwrites a file and deletes it, lastingly.
-    pub(crate) fn destroy(&self, path: &Path) -> Result<(), HomeError> {
+    /// Overwrites a cosigning key and deletes it, lastingly.
+    pub(crate) fn destroy_cosigner(&self, path: &Path) -> Result<(), HomeError> {
+        // Zeros under a key's name would keep the node from starting.
+        self.rename(path, &self.key(DESTROYING))?;
+        self.finish_destruction()
+    }
+
+    /// Goes on with that, if it was begun.
+    pub(crate) fn finish_destruction(&self) -> Result<(), HomeError> {
+        let path = &self.key(DESTROYING);
+        if !path.exists() {
+            return Ok(());
+        }
         let destroy = || {
             let file = OpenOptions::new().write(true).open(path)?;
             let length = usize::try_from(file.metadata()?.len()).unwrap_or_default();
@@ -258,7 +272,7 @@ impl Home {
             fs::remove_file(path)?;
             sync_parent(path)
         };
-        destroy().map_err(|error| HomeError::Io { path: path.to_path_buf(), error })
+        destroy().map_err(|error| HomeError::Io { path: path.clone(), error })
     }
 
     /// Writes four new keys; existing ones stay as they are.
@@ -346,7 +360,25 @@ fn parent(path: &Path) -> &Path {
 
 #[cfg(test)]
 mod tests {
+    use plenary_tests::disk::cut_before_each_sync;
+
     use super::*;
+
+    #[test]
+    fn a_power_cut_leaves_a_retired_key_whole_or_has_it_destroyed() {
+        let prepare = |folder: &Path| {
+            make_folder(&folder.join("keys")).unwrap();
+            assert_eq!([(); 2].map(|()| Home::new(folder).add_cosigner().unwrap().0), [0, 1]);
+        };
+        let destroy = |folder: &Path| Home::new(folder).destroy_cosigner(&Home::new(folder).cosigner(0)).unwrap();
+        cut_before_each_sync(prepare, destroy, |folder| {
+            let home = Home::new(folder);
+            let keys = home.cosigners().unwrap();
+            assert_eq!(keys.last().unwrap().0, home.cosigner(1));
+            home.finish_destruction().unwrap();
+            assert_eq!(fs::read_dir(folder.join("keys")).unwrap().count(), keys.len());
+        });
+    }
 
     #[test]
     fn a_home_is_for_one_process() {

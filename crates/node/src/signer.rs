@@ -176,6 +176,7 @@ impl Signer {
 
     /// Deletes the cosigning keys that no head needs any more, so that nobody can sign another past with them.
     pub(crate) fn delete_retired_keys(&self, schedule: &Schedule) -> Result<(), NodeError> {
+        self.home.finish_destruction()?;
         if self.keys.is_none() {
             return Ok(());
         }
@@ -185,7 +186,7 @@ impl Signer {
                 if self.home.cosigners()?.len() == 1 {
                     self.home.add_cosigner()?;
                 }
-                self.home.destroy(&path)?;
+                self.home.destroy_cosigner(&path)?;
                 info!(key = %path.display(), "a cosigning key of an epoch that is closed was deleted");
             }
         }

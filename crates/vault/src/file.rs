@@ -79,12 +79,18 @@ pub(crate) fn replace(path: &Path, new: &Path) -> Result<(), VaultError> {
     old.map_or(Ok(()), |old| overwrite(old).map_err(failed(path)))
 }
 
-/// Overwrites a file with zeros, syncs it and takes it away; whether there was one.
-pub(crate) fn shred(path: &Path) -> Result<bool, VaultError> {
+/// Overwrites a file with zeros and syncs it; whether there is one.
+pub(crate) fn blank(path: &Path) -> Result<bool, VaultError> {
     match OpenOptions::new().write(true).open(path) {
-        Ok(file) => overwrite(file).map_err(failed(path))?,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
-        Err(error) => return Err(failed(path)(error)),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
+        file => file.and_then(overwrite).map(|()| true).map_err(failed(path)),
+    }
+}
+
+/// Does that, and takes the file away; whether there was one.
+pub(crate) fn shred(path: &Path) -> Result<bool, VaultError> {
+    if !blank(path)? {
+        return Ok(false);
     }
     fs::remove_file(path).map_err(failed(path))?;
     sync(path.parent().unwrap_or(path))?;

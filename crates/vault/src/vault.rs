@@ -232,7 +232,7 @@ impl Vault {
         let tombstone = self.bury(person, fields, &found)?;
         if is_whole {
             self.destroy(person)?;
-        } else if !found.is_empty() {
+        } else if !found.is_empty() || self.has_leftovers(person)? {
             self.retain(person, |field, _| !fields.contains(&field))?;
         }
         Ok(tombstone.destroyed)
@@ -245,9 +245,7 @@ impl Vault {
     pub fn forget(&self, person: &Person<'_>, replaced: &BTreeSet<Digest>) -> Result<bool, VaultError> {
         let _lock = self.lock()?;
         let is_less = self.contents(person)?.iter().any(|(_, commitment)| replaced.contains(commitment));
-        // What a crash left of an earlier change opens no more, and goes as well.
-        let has_leftovers = 1 < self.records(person)?.len() || new(&self.path("keys", person)).exists();
-        if is_less || has_leftovers {
+        if is_less || self.has_leftovers(person)? {
             self.retain(person, |_, commitment| !replaced.contains(commitment))?;
         }
         Ok(is_less)
@@ -304,6 +302,11 @@ impl Vault {
         Ok(found)
     }
 
+    /// Whether a crash has left anything of an earlier change; that goes with the next.
+    fn has_leftovers(&self, person: &Person<'_>) -> Result<bool, VaultError> {
+        Ok(1 < self.records(person)?.len() || new(&self.path("keys", person)).exists())
+    }
+
     /// Writes what stays under a new key; nothing is read out of it.
     fn retain(&self, person: &Person<'_>, stays: impl Fn(IdentityField, &Digest) -> bool) -> Result<(), VaultError> {
         let Some((contents, text)) = self.opened(person)? else {
@@ -322,12 +325,17 @@ impl Vault {
     /// Destroys everything; the key first.
     fn destroy(&self, person: &Person<'_>) -> Result<(), VaultError> {
         let key = self.path("keys", person);
-        file::shred(&new(&key))?;
-        file::shred(&key)?;
+        if key.exists() {
+            // Zeros in a key's place would be taken for damage.
+            file::shred(&new(&key))?;
+            file::replace(&new(&key), &key)?;
+        }
+        file::blank(&new(&key))?;
         for record in self.records(person)? {
             file::shred(&record)?;
         }
-        Ok(())
+        // It goes last, since it tells that there is something to go on with.
+        file::shred(&new(&key)).map(drop)
     }
 
     /// Only one process changes the vault at a time.
@@ -420,7 +428,7 @@ impl Vault {
     }
 }
 
-/// Where a key is written before it takes its place.
+/// Where a key is written before it takes its place, and overwritten after it has left it.
 fn new(place: &Path) -> PathBuf {
     place.with_added_extension("new")
 }

@@ -15,6 +15,7 @@ use plenary_procedure::{
     state::{Category, Destroyed, Erasure, IdentityField, Keys, Participant},
     values::{Country, Pid, Text},
 };
+use plenary_tests::disk::cut_before_each_sync;
 use plenary_vault::{
     error::VaultError,
     vault::{Holding, Person, Vault, commit},
@@ -376,4 +377,33 @@ fn an_inspection_tells_what_opens_a_commitment_and_no_value() {
     let record = files(&root.join("records"))[0].clone();
     fs::remove_file(&files(&root.join("keys"))[0]).unwrap();
     assert_eq!(vault.inspect(&case.person()).unwrap(), Holding { locked: [record].into(), ..Holding::default() });
+}
+
+#[test]
+fn an_erasure_that_loses_its_power_is_finished_when_it_is_asked_again() {
+    let (before, mut contact, mut whole) = (Case::new(), Case::new(), Case::new());
+    contact.participant = before.participant.clone();
+    contact.request(ErasureScope::AllButName);
+    whole.request(ErasureScope::All);
+    // A vault, what it holds, what is erased, and whether the name stays.
+    let cases = [("some", 0..3, &contact, true), ("the-last", 1..2, &contact, false), ("all", 0..3, &whole, false)];
+    let open = |folder: &Path, name| Vault::open(&folder.join(name)).unwrap();
+    let import = |folder: &Path| {
+        for (name, held, ..) in cases.clone() {
+            open(folder, name).import(&before.person(), &before.disclosures[held]).unwrap();
+        }
+    };
+    let erase = |folder: &Path| {
+        for (name, _, case, _) in cases.clone() {
+            assert_eq!(open(folder, name).erase(&case.person()).unwrap(), everything(), "{name}");
+        }
+    };
+    cut_before_each_sync(import, erase, |folder| {
+        erase(folder);
+        for (name, _, case, stays) in cases.clone() {
+            let left = ["keys", "records"].map(|part| files(&folder.join(name).join(part)).len());
+            assert_eq!(left, [usize::from(stays); 2], "{name}");
+            assert_eq!(open(folder, name).disclose(&case.person(), NAME).is_ok(), stays, "{name}");
+        }
+    });
 }
