@@ -325,7 +325,7 @@ impl Vault {
     /// Destroys everything; the key first.
     fn destroy(&self, person: &Person<'_>) -> Result<(), VaultError> {
         let key = self.path("keys", person);
-        if key.exists() {
+        if key.try_exists().map_err(|error| VaultError::Io { path: key.clone(), error })? {
             // Zeros in a key's place would be taken for damage.
             file::shred(&new(&key))?;
             file::replace(&new(&key), &key)?;

@@ -407,3 +407,14 @@ fn an_erasure_that_loses_its_power_is_finished_when_it_is_asked_again() {
         }
     });
 }
+
+#[test]
+fn a_key_that_cannot_be_looked_at_is_not_taken_for_destroyed() {
+    let (folder, mut case) = (tempfile::tempdir().unwrap(), Case::new());
+    let vault = Vault::open(&folder.path().join("vault")).unwrap();
+    // A link to itself gives an error to root as well.
+    let key = vault.folder().join(format!("keys/{}.{}", case.group, case.pid));
+    std::os::unix::fs::symlink(&key, &key).unwrap();
+    case.request(ErasureScope::All);
+    assert!(matches!(vault.erase(&case.person()), Err(VaultError::Io { .. })));
+}
