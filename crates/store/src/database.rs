@@ -11,12 +11,14 @@ use std::{
 use plenary_core::Digest;
 use rocksdb::{
     ColumnFamily, DB, Direction, ErrorKind, IteratorMode, Options, ReadOptions, Snapshot, WriteBatch, checkpoint,
+    properties,
 };
 
 use crate::{
     error::{Cause, Error, Fault},
     files::CURRENT,
     key_filter::{FILTERED, KeyFilter},
+    pace::Pace,
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
     unpacked::RecentPacks,
@@ -51,6 +53,7 @@ pub(crate) struct Database {
     failed: AtomicBool,
     packs: RecentPacks,
     keys: KeyFilter,
+    pace: Pace,
 }
 
 impl Database {
@@ -116,7 +119,7 @@ impl Database {
         }
         let (options, columns) = (settings::database(), settings::read_columns(columns));
         let db = DB::open_cf_descriptors_read_only(&options, path, columns, false);
-        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path))
+        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path, Pace::default()))
     }
 
     /// The directory.
@@ -145,11 +148,21 @@ impl Database {
             value::with_checksum(key, bytes, &mut stored);
             batch.put_cf(self.column(key.column())?, key.bytes(), &stored);
         }
+        self.pace.before_write(bytes, || self.most_new_files());
         let written = match durability {
             Durability::Synced => self.db.write_opt(batch, &settings::synced()),
             Durability::Later => self.db.write(batch),
         };
         written.map_err(|error| self.fail(&error))
+    }
+
+    /// The most files that wait in one column. One thread merges all, so each waits for the others' merges too.
+    fn most_new_files(&self) -> Option<u64> {
+        let new_files = properties::num_files_at_level(0);
+        Column::ALL.into_iter().try_fold(0, |most: u64, column| {
+            let files = self.db.property_int_value_cf(self.column(column).ok()?, &new_files);
+            Some(most.max(files.ok()??))
+        })
     }
 
     /// Lets the filter learn the keys that are stored, for as long as it `goes_on`; it is asked once it has them all.
@@ -191,13 +204,14 @@ impl Database {
     }
 
     fn start(path: &Path, options: &Options) -> Result<Self, Error> {
-        let db = DB::open_cf_descriptors(options, path, settings::columns());
-        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path))
+        let pace = Pace::default();
+        let db = DB::open_cf_descriptors(options, path, settings::columns(&pace));
+        Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path, pace))
     }
 
-    fn of(db: DB, path: &Path) -> Self {
+    fn of(db: DB, path: &Path, pace: Pace) -> Self {
         let (failed, packs) = Default::default();
-        Self { db, path: path.to_owned(), failed, packs, keys: KeyFilter::new() }
+        Self { db, path: path.to_owned(), failed, packs, keys: KeyFilter::new(), pace }
     }
 
     fn read_error(&self, key: &Key, error: &rocksdb::Error) -> Error {
@@ -337,4 +351,51 @@ fn open_error(path: &Path, error: &rocksdb::Error) -> Error {
 
 fn read_error(path: &Path, error: &io::Error) -> Error {
     Error::Read { path: path.to_owned(), cause: Cause::of(error) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pace::{BEHIND_FILES, COUNT_BYTES};
+
+    #[test]
+    fn a_merge_has_its_pace_and_keeps_every_key() {
+        let folder = tempfile::tempdir().unwrap();
+        let database = Database::create(folder.path()).unwrap();
+        let (db, handle) = (&database.db, database.column(Column::Records).unwrap());
+        let key = |number: u64| Key::record(&Digest::of(&number.to_be_bytes()));
+        for numbers in [0..200, 200..400] {
+            let changes: Vec<_> =
+                numbers.map(|number| Change::new(key(number), number.to_string().into_bytes())).collect();
+            database.write(&changes, Durability::Later).unwrap();
+            db.flush_cf(handle).unwrap();
+        }
+        db.compact_range_cf(handle, None::<&[u8]>, None::<&[u8]>);
+        assert_eq!(db.live_files().unwrap().len(), 1);
+        for number in 0..400 {
+            let stored = database.reader().unwrap().need(&key(number), |bytes| Some(bytes.to_vec()));
+            assert_eq!(stored.unwrap(), number.to_string().as_bytes());
+        }
+        drop(database);
+        assert!(fs::read_to_string(folder.path().join("LOG")).unwrap().contains("compaction_filter_factory: pace"));
+    }
+
+    #[test]
+    fn merges_learn_of_files_that_pile_up_in_any_column() {
+        for column in [Column::Entries, Column::Records] {
+            let folder = tempfile::tempdir().unwrap();
+            let database = Database::create(folder.path()).unwrap();
+            let (db, handle) = (&database.db, database.column(column).unwrap());
+            db.set_options_cf(handle, &[("disable_auto_compactions", "true")]).unwrap();
+            let changes = [Change::new(Key::found(column, b"key"), vec![0; COUNT_BYTES])];
+            let is_behind =
+                || database.write(&changes, Durability::Later).map(|()| *database.pace.is_behind()).unwrap();
+            for files in 0..=BEHIND_FILES {
+                assert_eq!(is_behind(), files == BEHIND_FILES, "{files} in {column}");
+                db.flush_cf(handle).unwrap();
+            }
+            db.compact_range_cf(handle, None::<&[u8]>, None::<&[u8]>);
+            assert!(!is_behind());
+        }
+    }
 }

@@ -17,6 +17,7 @@ mod error;
 pub mod files;
 mod key_filter;
 mod merging;
+mod pace;
 mod packs;
 mod page;
 mod pinned;

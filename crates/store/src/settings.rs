@@ -8,6 +8,7 @@ use rocksdb::{
 
 use crate::{
     merging,
+    pace::Pace,
     schema::{Column, Content},
 };
 
@@ -99,25 +100,25 @@ pub(crate) fn database() -> Options {
 }
 
 /// All columns with their settings.
-pub(crate) fn columns() -> Vec<ColumnFamilyDescriptor> {
-    described(&Column::ALL, BLOCK_CACHE_BYTES)
+pub(crate) fn columns(pace: &Pace) -> Vec<ColumnFamilyDescriptor> {
+    described(&Column::ALL, BLOCK_CACHE_BYTES, pace)
 }
 
 /// Some columns of a ledger that is only read.
 pub(crate) fn read_columns(columns: &[Column]) -> Vec<ColumnFamilyDescriptor> {
-    described(columns, READING_CACHE_BYTES)
+    described(columns, READING_CACHE_BYTES, &Pace::default())
 }
 
 /// Columns with their settings. They share one cache.
-fn described(columns: &[Column], cache_bytes: usize) -> Vec<ColumnFamilyDescriptor> {
+fn described(columns: &[Column], cache_bytes: usize, pace: &Pace) -> Vec<ColumnFamilyDescriptor> {
     let mut cache = LruCacheOptions::default();
     cache.set_capacity(cache_bytes);
     cache.set_num_shard_bits(CACHE_PART_BITS);
     let cache = Cache::new_lru_cache_opts(&cache);
-    columns.iter().map(|column| ColumnFamilyDescriptor::new(column.name(), settings(*column, &cache))).collect()
+    columns.iter().map(|column| ColumnFamilyDescriptor::new(column.name(), settings(*column, &cache, pace))).collect()
 }
 
-fn settings(column: Column, cache: &Cache) -> Options {
+fn settings(column: Column, cache: &Cache, pace: &Pace) -> Options {
     let (block_bytes, compression) = match column.row().content {
         Content::Text => (TEXT_BLOCK_BYTES, DBCompressionType::Lz4),
         Content::Digests => (DIGEST_BLOCK_BYTES, DBCompressionType::None),
@@ -145,6 +146,7 @@ fn settings(column: Column, cache: &Cache) -> Options {
         let mut merging = UniversalCompactOptions::default();
         merging.set_max_size_amplification_percent(SCATTERED_NEWER_PERCENT);
         options.set_universal_compaction_options(&merging);
+        options.set_compaction_filter_factory(pace.clone());
     }
     options
 }
@@ -194,7 +196,7 @@ mod tests {
         let (folder, mut options) = (tempfile::tempdir().unwrap(), database());
         options.create_if_missing(true);
         options.create_missing_column_families(true);
-        let db = DB::open_cf_descriptors(&options, folder.path(), columns()).unwrap();
+        let db = DB::open_cf_descriptors(&options, folder.path(), columns(&Pace::default())).unwrap();
         let (column, mut seen, mut keys) = (db.cf_handle(column.name()).unwrap(), BTreeMap::new(), (0..).map(key));
         for _ in 0..files {
             keys.by_ref().zip(0..KEYS).for_each(|(key, _)| db.put_cf(column, key, [0; 8]).unwrap());
