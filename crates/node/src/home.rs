@@ -381,6 +381,29 @@ mod tests {
     }
 
     #[test]
+    fn a_power_cut_loses_no_replaced_key_and_gives_its_journal_to_no_other() {
+        let [old, new, newer] = [1, 2, 3].map(|seed| SigningKey::from_bytes(&[seed; 32]));
+        let prepare = |folder: &Path| {
+            let home = Home::new(folder);
+            make_folder(&folder.join("keys")).unwrap();
+            keyfile::create(&home.key("validator"), &old).unwrap();
+            home.write(&home.journal(), b"votes").unwrap();
+        };
+        let replace = |folder: &Path| drop(Home::new(folder).replace_validator(&new).unwrap());
+        cut_before_each_sync(prepare, replace, |folder| {
+            let home = Home::new(folder);
+            if let Ok(key) = home.secret("validator") {
+                assert_eq!(home.journal().exists(), key == old);
+            }
+            home.replace_validator(&newer).unwrap();
+            assert!(home.secret("validator").unwrap() == newer && !home.journal().exists());
+            assert_eq!(home.secret("validator.old").unwrap(), old);
+            let kept = ["journal.old", "journal.old-2"].into_iter().find_map(|name| fs::read(folder.join(name)).ok());
+            assert_eq!(kept.unwrap(), b"votes");
+        });
+    }
+
+    #[test]
     fn a_home_is_for_one_process() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());

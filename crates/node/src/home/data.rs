@@ -152,7 +152,25 @@ fn sync(folder: &Path) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use plenary_tests::disk::cut_before_each_sync;
+
     use super::*;
+
+    #[test]
+    fn a_power_cut_loses_no_file_of_a_ledger_that_is_put_aside() {
+        let names = [CURRENT, "000007.sst", "000009.log"];
+        let prepare = |folder: &Path| {
+            let home = Home::new(folder);
+            names.iter().for_each(|name| home.write(&home.data().join(name), name.as_bytes()).unwrap());
+        };
+        let put_aside = |folder: &Path| drop(Home::new(folder).set_ledger_aside().unwrap());
+        cut_before_each_sync(prepare, put_aside, |folder| {
+            if !Home::new(folder).awaits_ledger().unwrap() {
+                put_aside(folder);
+            }
+            assert_eq!(names.map(|name| fs::read_to_string(folder.join("data.1").join(name)).unwrap()), names);
+        });
+    }
 
     #[test]
     fn a_ledger_is_put_aside_as_often_as_it_must_be() {
