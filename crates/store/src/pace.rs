@@ -117,6 +117,13 @@ mod tests {
     }
 
     #[test]
+    fn a_key_that_is_merged_counts_for_a_step() {
+        let mut merge = Merge { pace: Pace::default(), keys: STEP_KEYS - 2 };
+        merge.filter(0, b"key", b"value");
+        assert!(merge.pass_key());
+    }
+
+    #[test]
     fn files_are_counted_before_the_first_write_and_then_as_small_ones_add_up() {
         let (pace, mut counted) = (Pace::default(), Vec::new());
         for write in 0..12 {
