@@ -5,6 +5,7 @@
 mod clients;
 mod members;
 mod pages;
+mod played;
 mod regions;
 mod signatures;
 
@@ -60,6 +61,12 @@ impl Demo {
                 .unwrap();
         let nodes = list.as_array().unwrap();
         nodes.iter().find(|node| node["name"] == name).unwrap()["url"].as_str().unwrap().to_owned()
+    }
+
+    /// Starts on a history that has been played already.
+    fn resume(home: &Path) -> Self {
+        played::copy_to(home);
+        Self::start(home)
     }
 
     fn start(home: &Path) -> Self {
@@ -222,7 +229,7 @@ fn another_versions_history_is_not_gone_on_with() {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
     let home = folder.path();
-    assert!(plenary(home).args(["demo", "--exit"]).output().unwrap().status.success());
+    played::copy_to(home);
     fs::write(state(home).join("history"), format!("sha256:{}\n", "1".repeat(64))).unwrap();
     let shown = plenary(home).args(["demo", "--exit"]).output().unwrap();
     assert!(shown.status.success() && text(&shown).contains("as another version played it"), "{}", text(&shown));
@@ -295,11 +302,11 @@ fn last_words(home: &Path) -> String {
 }
 
 /// Types what a document shows, line by line, in a shell that knows `plenary`.
-fn type_all(document: &str, part: &str) {
+fn type_all(start: fn(&Path) -> Demo, document: &str, part: &str) {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
     let home = folder.path();
-    let demo = Demo::start(home);
+    let demo = start(home);
     let bin = home.join("bin");
     fs::create_dir(&bin).unwrap();
     std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_plenary"), bin.join("plenary")).unwrap();
@@ -327,10 +334,10 @@ fn type_all(document: &str, part: &str) {
 
 #[test]
 fn the_readme_s_commands_do_what_it_says() {
-    type_all(include_str!("../../../README.md"), "## Look around");
+    type_all(Demo::start, include_str!("../../../README.md"), "## Look around");
 }
 
 #[test]
 fn the_documented_commands_do_what_is_said() {
-    type_all(include_str!("../../../docs/commands.md"), "## With the demonstration");
+    type_all(Demo::resume, include_str!("../../../docs/commands.md"), "## With the demonstration");
 }

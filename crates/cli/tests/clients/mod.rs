@@ -133,7 +133,7 @@ fn examples(demo: &Demo, document: &Value) {
 fn generated_clients_read_and_submit() {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
-    let demo = Demo::start(folder.path());
+    let demo = Demo::resume(folder.path());
     let document = demo.ask(folder.path(), &["rpc", "discover", "--quiet"]);
     let document = String::from_utf8(document.stdout).unwrap();
     examples(&demo, &serde_json::from_str(&document).unwrap());

@@ -30,7 +30,7 @@ struct Stage {
 impl Stage {
     fn new() -> Self {
         let (_alone, folder) = (alone(), tempfile::tempdir().unwrap());
-        Self { demo: Demo::start(folder.path()), folder, _alone }
+        Self { demo: Demo::resume(folder.path()), folder, _alone }
     }
 
     fn guest(&self, node: &str, guest: usize) -> Client {

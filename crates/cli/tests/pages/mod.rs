@@ -83,7 +83,7 @@ const FULL: [&str; 7] = [
 fn the_history_has_its_pages() {
     let _alone = alone();
     let folder = tempfile::tempdir().unwrap();
-    let demo = Demo::start(folder.path());
+    let demo = Demo::resume(folder.path());
     // Under the name of a group stand the same records, blocks and rules once more.
     let again = ["/groups/fg-dlt/", "/groups/fg-demo/records", "/groups/fg-demo/blocks", "/groups/fg-demo/rules"];
     let pages = walk(&demo, |path| again.iter().all(|start| !path.starts_with(start)));
@@ -111,7 +111,7 @@ fn the_pages_work_in_a_browser() {
         browser.call(&format!("{domain}.enable"), &json!({}));
     }
     let folder = tempfile::tempdir().unwrap();
-    let demo = Demo::start(folder.path());
+    let demo = Demo::resume(folder.path());
     is_light(&mut browser, &demo);
     let tools = Tools::install();
     let mut found = Vec::new();

@@ -20,7 +20,7 @@ pub(super) fn file(home: &Path, name: &str, text: &str) -> String {
 #[test]
 fn a_guest_with_a_phone_objects_and_verifies_the_record() {
     let (_alone, folder) = (alone(), tempfile::tempdir().unwrap());
-    let demo = Demo::start(folder.path());
+    let demo = Demo::resume(folder.path());
     let Some(mut guest) = Person::at(&demo, true) else { return };
     assert!(demo.lines.contains(&format!("  pages       {}/", guest.site)), "{:?}", demo.lines);
     guest.browser.open(&guest.site);
@@ -88,7 +88,7 @@ fn add_a_first_passkey(it: &mut Person, demo: &Demo, home: &Path) {
 #[test]
 fn a_group_works_by_keyboard_from_registration_to_transmission() {
     let (_alone, folder) = (alone(), tempfile::tempdir().unwrap());
-    let (demo, home) = (Demo::start(folder.path()), folder.path());
+    let (demo, home) = (Demo::resume(folder.path()), folder.path());
     let Some(mut person) = Person::at(&demo, false) else { return };
     contribute(&mut person, home);
     draft(&mut person, home);
