@@ -96,6 +96,7 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     assert_eq!(figures["crowd"]["enrolments"]["records"], 5, "the others are known: {figures}");
     assert!(figures["setting"]["validators"] == 5 && size < figures["saturation"]["ledger_records"].as_u64());
     for pointer in [
+        "/overload/usual/0/verified_per_core_second",
         "/overload/sent_per_second",
         "/overload/taken/memory_each_second_mib/1",
         "/overload/after_ms",

@@ -90,6 +90,8 @@ pub struct Trials {
 pub struct Overload {
     /// Saturation just before.
     pub before: Saturation,
+    /// How long records took in some seconds between the two, each measured as `after` is.
+    pub usual: Vec<Latency>,
     /// The records that were due in a second.
     pub due_per_second: u64,
     /// Those that were sent in one, whether they were taken or turned away.
@@ -437,10 +439,21 @@ impl Saturation {
 
 impl Overload {
     fn text(&self) -> String {
-        let Self { before, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } = self;
+        let Self {
+            before,
+            usual: calm,
+            due_per_second: due,
+            sent_per_second: sent,
+            taken,
+            drained_ms,
+            after,
+            after_ms,
+        } = self;
         let (rate, usual) = (taken.records_per_second, before.records_per_second);
         let share = |it: &Saturation| real(it.records_per_second) / it.pace();
         let Latency { p50_ms, p99_ms, p50_verifications, p99_verifications, .. } = after;
+        let each =
+            |figure: fn(&Latency) -> f64| Vec::from_iter(calm.iter().map(|it| figure(it).to_string())).join(", ");
         let [earlier, during, later] = [
             (before.rocksdb_us_per_record, before.cpu_us_per_record),
             (taken.rocksdb_us_per_record, taken.cpu_us_per_record),
@@ -455,6 +468,8 @@ impl Overload {
             format!("            nothing waits after {drained_ms} ms\n"),
             format!("            p50 {p50_ms} ms and p99 {p99_ms} ms in the second that ends after {after_ms} ms\n"),
             format!("            or {p50_verifications} and {p99_verifications} verifications\n"),
+            format!("            p50 {} ms in such seconds just before the overload\n", each(|it| it.p50_ms)),
+            format!("            or {} verifications\n", each(|it| it.p50_verifications)),
             format!("            RocksDB's threads took {earlier} before, {during} during, {later} in that second\n"),
         ]
         .concat()

@@ -54,20 +54,26 @@ async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
     let due_per_second = before.records_per_second.saturating_mul(2);
     let (run, nodes) = (load.prepare(Some(due_per_second))?, load.nodes()?);
     let (signed, seconds) = (run.records.len(), run.window.saturating_add(WARM_UP).as_secs());
+    // What latency is usual changes with them too, and from one second to the next.
+    let (rate, within) = ((load.args.rate.into(), 1), u64::from(load.args.seconds.min(RECOVERY_SECONDS)));
+    let mut usual = Vec::new();
+    for _ in 0..within {
+        usual.push(load.steady(rate, 1).await?);
+    }
     let (taken, unsent) =
         run.run(&nodes, async || Ok(())).await?.ok_or(Problem::Defect("more was sent than was due"))?;
     let (ended, sent) = (Instant::now(), u64::try_from(signed.saturating_sub(unsent.len())).unwrap_or(0));
     load.workload.keep(unsent);
     nodes.await_rest().await?;
-    let (drained_ms, rate) = (ms(ended.elapsed()), (load.args.rate.into(), 1));
-    let (mut after, within) = (load.steady(rate, 1).await?, u64::from(load.args.seconds.min(RECOVERY_SECONDS)));
+    let drained_ms = ms(ended.elapsed());
+    let mut after = load.steady(rate, 1).await?;
     // Second after second, as long as the next one ends in time.
     while ended.elapsed().as_secs().saturating_add(1) < within {
         after = load.steady(rate, 1).await?;
     }
     let after_ms = ms(ended.elapsed());
     let sent_per_second = sent.checked_div(seconds).unwrap_or(0);
-    Ok(Overload { before, due_per_second, sent_per_second, taken, drained_ms, after, after_ms })
+    Ok(Overload { before, usual, due_per_second, sent_per_second, taken, drained_ms, after, after_ms })
 }
 
 async fn dead(load: &mut Load<'_>, name: &str, others: &[String]) -> Result<Saturation, Problem> {
