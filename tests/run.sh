@@ -12,8 +12,8 @@ ulimit -Sn hard
 direct=${no_proxy:-${NO_PROXY:-}}
 [[ "$direct" == '*' ]] || export no_proxy="localhost,127.0.0.1${direct:+,$direct}"
 
-# None of these may have a deadline: they can be kept waiting for minutes.
-COMPUTING=(dictionary dossiers exploration receipts simulation)
+# None of these may have a deadline: they can be kept waiting for minutes. The one called `all` is the store's.
+COMPUTING=(all dictionary dossiers exploration receipts rules simulation)
 
 # Cargo cannot leave a program out, but it can have this script start each.
 if [[ "${1:-}" == --unless-computing ]]; then

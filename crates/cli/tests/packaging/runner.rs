@@ -4,7 +4,8 @@ use std::{fs, process::Command};
 
 use crate::{root, said};
 
-const PROGRAMS: [&str; 6] = ["dictionary", "dossiers", "exploration", "receipts", "simulation", "simulation_of_nodes"];
+const PROGRAMS: [&str; 8] =
+    ["all", "dictionary", "dossiers", "exploration", "receipts", "rules", "simulation", "simulation_of_nodes"];
 
 /// A test that needs more open files than a login begins with.
 const MANY_FILES: &str = r#"
