@@ -90,7 +90,7 @@ pub struct Trials {
 pub struct Overload {
     /// Saturation just before.
     pub before: Saturation,
-    /// How long records took in some seconds between the two, each measured as `after` is.
+    /// How long records took in each of the last seconds before the overload, measured as `after` is.
     pub usual: Vec<Latency>,
     /// The records that were due in a second.
     pub due_per_second: u64,
@@ -439,21 +439,13 @@ impl Saturation {
 
 impl Overload {
     fn text(&self) -> String {
-        let Self {
-            before,
-            usual: calm,
-            due_per_second: due,
-            sent_per_second: sent,
-            taken,
-            drained_ms,
-            after,
-            after_ms,
-        } = self;
-        let (rate, usual) = (taken.records_per_second, before.records_per_second);
+        let Self { before, usual, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } =
+            self;
+        let (rate, most) = (taken.records_per_second, before.records_per_second);
         let share = |it: &Saturation| real(it.records_per_second) / it.pace();
         let Latency { p50_ms, p99_ms, p50_verifications, p99_verifications, .. } = after;
         let each =
-            |figure: fn(&Latency) -> f64| Vec::from_iter(calm.iter().map(|it| figure(it).to_string())).join(", ");
+            |figure: fn(&Latency) -> f64| Vec::from_iter(usual.iter().map(|it| figure(it).to_string())).join(", ");
         let [earlier, during, later] = [
             (before.rocksdb_us_per_record, before.cpu_us_per_record),
             (taken.rocksdb_us_per_record, taken.cpu_us_per_record),
@@ -461,7 +453,7 @@ impl Overload {
         ]
         .map(|(rocksdb, all)| format!("{rocksdb} of {all} us"));
         [
-            format!("overload    {rate} records/s, {} of the {usual} of saturation just before\n", ratio(rate, usual)),
+            format!("overload    {rate} records/s, {} of the {most} of saturation just before\n", ratio(rate, most)),
             format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
             format!("            with {due} due and {sent} sent in a second; {} turned away\n", taken.turned_away),
             format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),

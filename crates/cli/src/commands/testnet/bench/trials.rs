@@ -54,7 +54,7 @@ async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
     let due_per_second = before.records_per_second.saturating_mul(2);
     let (run, nodes) = (load.prepare(Some(due_per_second))?, load.nodes()?);
     let (signed, seconds) = (run.records.len(), run.window.saturating_add(WARM_UP).as_secs());
-    // What latency is usual changes with them too, and from one second to the next.
+    // The usual latency is taken anew as well, and several times, since one second differs much from the next.
     let (rate, within) = ((load.args.rate.into(), 1), u64::from(load.args.seconds.min(RECOVERY_SECONDS)));
     let mut usual = Vec::new();
     for _ in 0..within {
