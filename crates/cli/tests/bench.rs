@@ -92,7 +92,7 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     let positions = first["crowd"]["positions"].as_array().unwrap();
     assert_eq!(Vec::from_iter(positions.iter().map(|part| &part["records"])), [10; 5], "{first}");
     let size = positions[4]["ledger_records"].as_u64();
-    let figures = run("--kept --participants 25 --organisations 10 --also overload,dead,pages,catch-up");
+    let figures = run("--kept --participants 25 --organisations 10 --also overload,dead,frozen,pages,catch-up");
     assert_eq!(figures["crowd"]["enrolments"]["records"], 5, "the others are known: {figures}");
     assert!(figures["setting"]["validators"] == 5 && size < figures["saturation"]["ledger_records"].as_u64());
     for pointer in [
@@ -101,6 +101,7 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
         "/overload/taken/memory_each_second_mib/1",
         "/overload/after_ms",
         "/dead/gap_ms",
+        "/frozen/gap_ms",
         "/catch_up_per_second",
         "/pages/start_ms",
     ] {

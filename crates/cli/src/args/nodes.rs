@@ -221,6 +221,8 @@ pub enum BenchTrial {
     Overload,
     /// One validator is killed
     Dead,
+    /// One validator stands still with its connections open, as when its machine loses power
+    Frozen,
     /// A node is started again, and shows its pages
     Pages,
     /// A node gets the whole ledger from the others

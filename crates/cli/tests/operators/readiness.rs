@@ -132,6 +132,8 @@ fn a_frozen_validator_is_missed_and_records_wait_for_it() {
     machine.signal(PATIENT, "CONT");
     machine.until("status --ready", "ok    progress");
     machine.must("organization show university-a");
+    machine.signal(PATIENT, "STOP");
+    machine.must(&format!("testnet stop {PATIENT}"));
 }
 
 #[test]

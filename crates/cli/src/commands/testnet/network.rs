@@ -237,6 +237,8 @@ impl Testnet {
         let mut stopped = Vec::new();
         for name in names {
             stopped.push((name.as_str(), self.signal(name, Signal::TERM)?));
+            // A frozen process would not act on that.
+            self.thaw(name)?;
         }
         for name in names {
             self.await_end(name).await?;
@@ -248,6 +250,16 @@ impl Testnet {
     pub async fn kill(&self, name: &str) -> Result<(), Problem> {
         self.signal(name, Signal::KILL)?;
         self.await_end(name).await
+    }
+
+    /// Has a node stand still, with its connections open.
+    pub fn freeze(&self, name: &str) -> Result<(), Problem> {
+        self.signal(name, Signal::STOP).map(drop)
+    }
+
+    /// Lets a node go on, if it is frozen.
+    pub fn thaw(&self, name: &str) -> Result<(), Problem> {
+        self.signal(name, Signal::CONT).map(drop)
     }
 
     fn signal(&self, name: &str, signal: Signal) -> Result<bool, Problem> {

@@ -79,6 +79,8 @@ pub struct Trials {
     pub overload: Option<Overload>,
     /// From the moment at which a validator was killed.
     pub dead: Option<Saturation>,
+    /// From the moment at which one stood still.
+    pub frozen: Option<Saturation>,
     /// After a start.
     pub pages: Option<Pages>,
     /// The records that a node without a ledger got in a second.
@@ -472,11 +474,9 @@ impl Trials {
     fn text(&self, usual: &Saturation) -> String {
         let rate = |rate: u64| format!("{rate} records/s, {} of saturation", ratio(rate, usual.records_per_second));
         let mut lines = Vec::from_iter(self.overload.as_ref().map(Overload::text));
-        lines.extend(
-            self.dead
-                .iter()
-                .map(|it| format!("one dead    {}; longest gap {} ms\n", rate(it.records_per_second), it.gap_ms)),
-        );
+        let without = |it: &Saturation| format!("{}; longest gap {} ms", rate(it.records_per_second), it.gap_ms);
+        lines.extend(self.dead.iter().map(|it| format!("one dead    {}\n", without(it))));
+        lines.extend(self.frozen.iter().map(|it| format!("one frozen  {}\n", without(it))));
         lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
         lines.extend(self.pages.as_ref().map(Pages::text));
         lines.concat()

@@ -164,7 +164,7 @@ impl Nodes {
     }
 }
 
-/// Starts a node; after how many milliseconds it answers that it has the block at `height`.
+/// Starts a node unless it runs; after how many milliseconds it answers that it has the block at `height`.
 pub async fn start(network: &Testnet, name: &str, height: u64) -> Result<u64, Problem> {
     let (begun, client) = (Instant::now(), Client::new(&network.url(name)?)?);
     network.start(name).await?;

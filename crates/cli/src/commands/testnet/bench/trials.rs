@@ -1,4 +1,4 @@
-//! The measurements that are made when they are asked for: too much load, a dead validator, pages, and catching up.
+//! The measurements that are made when they are asked for: too much load, a lost validator, pages, and catching up.
 
 use std::{fs, slice};
 
@@ -28,7 +28,11 @@ pub async fn run(load: &mut Load<'_>, called: &str, screen: &mut Screen<'_>) -> 
             }
             BenchTrial::Dead => {
                 screen.say(&format!("killing {last} while records flow"));
-                trials.dead = Some(dead(load, last, others).await?);
+                trials.dead = Some(without(load, (last, others), async || network.kill(last).await).await?);
+            }
+            BenchTrial::Frozen => {
+                screen.say(&format!("freezing {last} while records flow"));
+                trials.frozen = Some(without(load, (last, others), async || network.freeze(last)).await?);
             }
             BenchTrial::Pages => {
                 screen.say(&format!("starting {last} again, and reading its pages"));
@@ -76,11 +80,17 @@ async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
     Ok(Overload { before, usual, due_per_second, sent_per_second, taken, drained_ms, after, after_ms })
 }
 
-async fn dead(load: &mut Load<'_>, name: &str, others: &[String]) -> Result<Saturation, Problem> {
+/// What the `others` commit from the moment at which a validator is made to `fail`; it is back with them afterwards.
+async fn without(
+    load: &mut Load<'_>,
+    (name, others): (&str, &[String]),
+    fail: impl AsyncFn() -> Result<(), Problem>,
+) -> Result<Saturation, Problem> {
     loop {
         let (run, nodes) = (load.prepare(None)?, Nodes::of(load.network, others)?);
-        let measured = run.run(&nodes, async || load.network.kill(name).await).await?;
+        let measured = run.run(&nodes, &fail).await?;
         nodes.await_rest().await?;
+        load.network.thaw(name)?;
         start(load.network, name, nodes.committed().await?.1).await?;
         if let Some(taken) = load.take(measured) {
             return Ok(taken);
