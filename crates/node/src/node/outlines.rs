@@ -73,7 +73,8 @@ struct Waiting {
     outline: Box<Outline>,
     /// How many of its first records were found; none once all were, and did not make the block.
     found: Option<usize>,
-    since: Moment,
+    /// When records were first missed. The time for verifying those that were here is no waiting.
+    since: Option<Moment>,
 }
 
 impl Outlines {
@@ -95,8 +96,8 @@ impl Outlines {
         served.insert(peer).then(|| own.clone())
     }
 
-    pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>, now: Moment) {
-        self.waiting.insert(peer, Waiting { outline, found: Some(0), since: now });
+    pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>) {
+        self.waiting.insert(peer, Waiting { outline, found: Some(0), since: None });
     }
 
     pub(crate) fn is_waiting(&self) -> bool {
@@ -118,14 +119,14 @@ impl Outlines {
 
     /// When the first one has waited long enough.
     pub(crate) fn due(&self) -> Option<Moment> {
-        self.waiting.values().map(|waiting| waiting.since.plus_ms(PATIENCE_MS)).min()
+        self.waiting.values().filter_map(|waiting| waiting.since).min().map(|since| since.plus_ms(PATIENCE_MS))
     }
 
-    /// Gives up those that have, for the questions to ask instead.
+    /// Gives up those that have, for the questions to ask instead; new ones begin to wait.
     pub(crate) fn take_overdue(&mut self, now: Moment) -> Vec<(PeerName, OutlineMessage)> {
         // The clock may have been set back.
         let is_over = |since: Moment| now < since || since.plus_ms(PATIENCE_MS) <= now;
-        let overdue = self.waiting.extract_if(.., |_, waiting| is_over(waiting.since));
+        let overdue = self.waiting.extract_if(.., |_, waiting| is_over(*waiting.since.get_or_insert(now)));
         overdue.map(|(peer, waiting)| (peer, OutlineMessage::Want(waiting.outline.head.block))).collect()
     }
 }
@@ -168,7 +169,7 @@ mod tests {
         let bytes = Outlines::default().of(proposal).unwrap().encode().unwrap();
         let Some(Ok(OutlineMessage::Outline(outline))) = OutlineMessage::decode(&bytes) else { panic!("no outline") };
         let mut outlines = Outlines::default();
-        outlines.add(peer(1), outline, NOW);
+        outlines.add(peer(1), outline);
         outlines
     }
 
@@ -187,7 +188,11 @@ mod tests {
         let records = records(12);
         let mut outlines = having(&proposal(&records));
         assert_eq!(outlines.fill_in(&waiting(&records[..11]), HEIGHT), []);
-        assert_eq!(outlines.take_overdue(NOW.plus_ms(PATIENCE_MS - 1)), []);
+        // To verify what was here has taken a while.
+        let missed = NOW.plus_ms(PATIENCE_MS);
+        assert_eq!(outlines.take_overdue(missed), []);
+        assert_eq!(outlines.take_overdue(missed.plus_ms(PATIENCE_MS - 1)), []);
+        assert_eq!(outlines.due(), Some(missed.plus_ms(PATIENCE_MS)));
         assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), (proposal(&records), records))]);
         assert_eq!(outlines.due(), None);
     }
@@ -211,6 +216,7 @@ mod tests {
         records[3] = other;
         let mut outlines = having(&proposal);
         assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), []);
+        assert_eq!(outlines.take_overdue(NOW), []);
         let wanted = (peer(1), OutlineMessage::Want(proposal.head.block));
         assert_eq!(outlines.take_overdue(outlines.due().unwrap()), [wanted]);
     }
