@@ -150,6 +150,12 @@ impl MessageLog {
         votes.filter(|noted| noted.block == vote.block).count()
     }
 
+    /// Whether a quorum has precommitted no block in this round, so that it can decide none.
+    pub(crate) fn is_given_up(&self, round: Round) -> bool {
+        let votes = self.votes.get(&(round, Step::Precommit)).into_iter().flat_map(BTreeMap::values);
+        self.set.quorum() <= votes.filter(|vote| vote.block.is_none()).count()
+    }
+
     /// The validators of whom there is no vote in this round and step.
     pub(crate) fn yet_to_vote(&self, round: Round, step: Step) -> impl Iterator<Item = &ValidatorKey> {
         let votes = self.votes.get(&(round, step));

@@ -78,22 +78,23 @@ impl Timers {
         self.unreachable = validators;
     }
 
-    /// Ends the timeouts that wait for none but unreachable validators.
+    /// Ends the timeouts that wait for none but unreachable validators, or for a round that a quorum has given up.
     ///
     /// That is done in a round for each validator that may be faulty, and one more, which may be lost otherwise. Later
     /// ones take their whole time, so that a height ends however wrong this node is about the others.
     pub(crate) fn cut_short(&mut self, height: Height, set: &ValidatorSet, log: &MessageLog) {
-        if !(1..=set.faulty()).contains(&self.unreachable.len()) {
-            return;
-        }
+        let has_hint = (1..=set.faulty()).contains(&self.unreachable.len());
         for (timer, due) in &mut self.due {
             let Timer::Timeout(Timeout::Step(kind, round)) = *timer else { continue };
-            let lacks_proposer = self.unreachable.contains(&set.proposer(height, round));
-            let has_all_votes = |step| log.yet_to_vote(round, step).all(|key| self.unreachable.contains(key));
+            let is_unreachable = |key: &ValidatorKey| self.unreachable.contains(key);
+            let lacks_proposer = has_hint && is_unreachable(&set.proposer(height, round));
+            let has_all_votes = |step| has_hint && log.yet_to_vote(round, step).all(is_unreachable);
+            // To wait on only lets a slow proposer catch up, and a longer wait for its proposal has done as much.
+            let is_given_up = || Round::FIRST < self.backoff.of(round) && log.is_given_up(round);
             let is_in_vain = match kind {
                 TimeoutKind::Propose => lacks_proposer,
                 TimeoutKind::Prevote => has_all_votes(Step::Prevote),
-                TimeoutKind::Precommit => lacks_proposer || has_all_votes(Step::Precommit),
+                TimeoutKind::Precommit => lacks_proposer || has_all_votes(Step::Precommit) || is_given_up(),
             };
             if is_in_vain && usize::try_from(round.as_u32()).is_ok_and(|round| round <= set.faulty()) {
                 *due = self.now.plus_ms(1).min(*due);
@@ -150,7 +151,8 @@ impl Timers {
     pub(crate) fn end_height(&mut self, round: Round, records: usize) {
         self.cancel_timeouts();
         let took_ms = self.now.ms_since(std::mem::replace(&mut self.ended, self.now));
-        let by_time = took_ms.checked_div(self.timeouts.propose.step_ms).unwrap_or(0);
+        // The wait for a proposal is only a part of a block's time.
+        let by_time = took_ms.checked_div(self.timeouts.propose.step_ms).unwrap_or(0).div_ceil(2);
         let by_size = u64::try_from(records / RECORDS_PER_STEP).unwrap_or(u64::MAX);
         self.backoff.learn(round, u32::try_from(by_time.min(by_size)).unwrap_or(u32::MAX));
     }
@@ -211,9 +213,10 @@ mod tests {
         check(511, 9_000, 0);
         check(1_100, 249, 0);
         check(1_100, 250, 1);
+        check(1_100, 749, 1);
         check(1_100, 9_000, 2);
-        check(1_100, 500, 2);
-        check(1, 500, 1);
+        check(1_100, 750, 2);
+        check(1, 750, 1);
         check(usize::MAX, 9_000, 4);
     }
 

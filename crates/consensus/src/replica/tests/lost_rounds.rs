@@ -78,3 +78,20 @@ fn votes_are_waited_for_only_of_those_who_are_reached() {
         assert_eq!(bench.replica.round(), Some(round(is_cut.into())), "{unreachable:?}");
     }
 }
+
+#[test]
+fn a_round_with_longer_timeouts_ends_once_a_quorum_has_given_it_up() {
+    //    the records of the last block, whether the third precommit is for a block, the round after it
+    for (records, is_for_block, after) in [(512, false, 1), (512, true, 0), (511, false, 0)] {
+        let (mut bench, timeouts) = (Bench::new(4, 0), Timeouts::default());
+        bench.wait(timeouts.propose.step_ms);
+        bench.decide(&block_on(bench.replica.tip.header(), 1, bench.now, &vec![b"a record".as_slice(); records]));
+        bench.tell(Input::RecordsWaiting);
+        bench.wait(timeouts.propose.duration_ms(round(1)));
+        bench.hear_votes(&[1, 3], 0, Prevote, None);
+        bench.hear_votes(&[1], 0, Precommit, None);
+        bench.hear_votes(&[3], 0, Precommit, is_for_block.then(|| bench.block(2).id()));
+        bench.wait(1);
+        assert_eq!(bench.replica.round(), Some(round(after)), "{records} {is_for_block}");
+    }
+}
