@@ -22,6 +22,7 @@ pub mod metrics;
 pub mod nodes;
 pub mod pages;
 pub mod proofs;
+mod report;
 pub mod saturation;
 pub mod setup;
 pub mod trials;

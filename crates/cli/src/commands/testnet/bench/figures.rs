@@ -1,12 +1,11 @@
-//! What was measured, and how it is told.
+//! What was measured.
 
-use std::{collections::BTreeMap, fmt, time::Duration};
+use std::{collections::BTreeMap, time::Duration};
 
 use plenary_core::RecordFile;
 use serde::Serialize;
 
 use super::host::Host;
-use crate::text;
 
 /// Everything that was measured.
 #[derive(Clone, Debug, Serialize)]
@@ -207,7 +206,7 @@ pub struct Saturation {
 }
 
 /// How long records took at a rate, from the moment they were due to be sent until they were known to be final.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Latency {
     /// Records that were sent in each second.
     pub rate: u64,
@@ -244,13 +243,6 @@ pub struct Between {
     pub from: u64,
     /// It is this at most.
     pub to: Option<u64>,
-}
-
-impl fmt::Display for Between {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-", self.from)?;
-        self.to.map_or(Ok(()), |to| write!(f, "{to}"))
-    }
 }
 
 impl Program {
@@ -292,215 +284,10 @@ impl Limit {
     }
 }
 
-impl Figures {
-    /// The figures as people read them.
-    pub fn text(&self) -> String {
-        let Self { host, program, setting, record, limit, saturation, ratio, latency, growth, trials, .. } = self;
-        let validators = setting.validators;
-        let facts = [
-            ("machine", format!("{}, {} cores, {} MiB", host.processor, host.cores, host.memory_mib)),
-            ("", format!("Linux {}, {}, load {} before", host.kernel, host.file_system, host.load)),
-            ("program", format!("plenary {}, {} build for {}", program.version, program.build, program.target)),
-            (
-                "network",
-                format!("{} validators on this machine, every block synced; senders on it too", setting.validators),
-            ),
-            (
-                "records",
-                format!(
-                    "{}: line {} bytes, file {} bytes, {} signers",
-                    record.record_type, record.line_bytes, record.file_bytes, record.signers
-                ),
-            ),
-            (
-                "limit",
-                format!(
-                    "{} records/s: {} strict verifications/s and core, {} cores, {validators} validators",
-                    limit.records_per_second, limit.verified_per_core_second, host.cores
-                ),
-            ),
-            (
-                "saturation",
-                format!(
-                    "{} records/s committed: {} in {} blocks in {} s, {} at once, {} in a call",
-                    saturation.records_per_second,
-                    saturation.records,
-                    saturation.blocks,
-                    saturation.seconds,
-                    setting.in_flight,
-                    setting.batch
-                ),
-            ),
-            ("", format!("{ratio} of the limit; {} records turned away and sent again", saturation.turned_away)),
-            ("", self.meanwhile()),
-            (
-                "cost",
-                format!(
-                    "{} us of processor time for a record, {validators} validators together; senders {} us",
-                    saturation.cpu_us_per_record, saturation.sender_cpu_us_per_record
-                ),
-            ),
-            ("stages", saturation.stages()),
-            ("in all", saturation.settled.as_ref().map(Settled::text).unwrap_or_default()),
-        ];
-        let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
-        let rows = latency.iter().map(|it| it.row(saturation));
-        text.push_str("latency\n");
-        let heading = [
-            "SENT/s",
-            "FINAL/s",
-            "p50 ms",
-            "p99 ms",
-            "max ms",
-            "CPU us",
-            "UNFINISHED",
-            "p50 VERIFIED",
-            "p99 VERIFIED",
-            "IN A CALL",
-            "LOAD",
-            "DISK ms",
-        ];
-        text.push_str(&text::table(&heading, rows));
-        text + &self.grown() + &trials.text(growth.last().unwrap_or(saturation))
-    }
-
-    fn meanwhile(&self) -> String {
-        let (ratio, verified) = (self.ratio_meanwhile, self.saturation.verified_per_core_second);
-        format!("{ratio} of the limit as it was meanwhile: {verified} strict verifications/s and core")
-    }
-
-    /// What a record cost as the ledger and the group grew; nothing if they were not to.
-    fn grown(&self) -> String {
-        let Crowd { participants, organisations, enrolments, positions } = &self.crowd;
-        if self.growth.is_empty() && enrolments.is_none() && positions.is_empty() {
-            return String::new();
-        }
-        let stretch = |it: &Saturation| Some(it.settled?.row("contributions", it.records_per_second.to_string()));
-        let enrolled = enrolments.iter().map(|it| it.row("enrolments", "-".to_owned()));
-        let stated = positions.iter().map(|it| it.row("positions", "-".to_owned()));
-        let rows = stretch(&self.saturation)
-            .into_iter()
-            .chain(enrolled)
-            .chain(stated)
-            .chain(self.growth.iter().filter_map(stretch));
-        let ratio = self
-            .growth_ratio
-            .zip(self.growth_ratio_verified)
-            .map(|(us, verified)| {
-                format!("; in the last quarter a record costs {us} of the first, {verified} in verifications")
-            })
-            .unwrap_or_default();
-        format!(
-            "growth      {participants} participants, {organisations} organisations; at most {} MiB{ratio}\n{}",
-            self.memory_peak_mib,
-            text::table(&["WHAT", "FROM", "RECORDS", "FINAL/s", "CPU us", "RECEIPTS ms", "MiB"], rows)
-        )
-    }
-}
-
-impl Settled {
-    fn text(&self) -> String {
-        format!(
-            "{} us for a record with its receipt and its documents; the last receipts after {} ms",
-            self.cpu_us_per_record, self.receipts_ms
-        )
-    }
-
-    fn row(&self, what: &str, rate: String) -> Vec<String> {
-        vec![
-            what.to_owned(),
-            self.ledger_records.saturating_sub(self.records).to_string(),
-            self.ledger_records.to_string(),
-            rate,
-            self.cpu_us_per_record.to_string(),
-            self.receipts_ms.to_string(),
-            self.memory_mib.to_string(),
-        ]
-    }
-}
-
 impl Saturation {
     /// How fast the machine was meanwhile: the verifications of a core in a microsecond.
     pub fn pace(&self) -> f64 {
         real(self.verified_per_core_second) / 1e6
-    }
-
-    fn stages(&self) -> String {
-        let counted: String = self.stage_us_per_record.iter().map(|(stage, us)| format!("{stage} {us}, ")).collect();
-        let rocksdb = self.rocksdb_us_per_record;
-        let rest = self.cpu_us_per_record - rocksdb - self.stage_us_per_record.values().sum::<f64>();
-        format!("{counted}RocksDB's threads {rocksdb}, network and interface {rest}")
-    }
-
-    /// The most memory in each sixth of the run.
-    fn memory(&self) -> String {
-        let parts = self.memory_each_second_mib.chunks(self.memory_each_second_mib.len().div_ceil(6).max(1));
-        parts.filter_map(|part| part.iter().max()).map(u64::to_string).collect::<Vec<_>>().join(", ")
-    }
-}
-
-impl Overload {
-    fn text(&self) -> String {
-        let Self { before, usual, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } =
-            self;
-        let (rate, most) = (taken.records_per_second, before.records_per_second);
-        let share = |it: &Saturation| real(it.records_per_second) / it.pace();
-        let Latency { p50_ms, p99_ms, p50_verifications, p99_verifications, .. } = after;
-        let each =
-            |figure: fn(&Latency) -> f64| Vec::from_iter(usual.iter().map(|it| figure(it).to_string())).join(", ");
-        let [earlier, during, later] = [
-            (before.rocksdb_us_per_record, before.cpu_us_per_record),
-            (taken.rocksdb_us_per_record, taken.cpu_us_per_record),
-            (after.rocksdb_us_per_record, after.cpu_us_per_record),
-        ]
-        .map(|(rocksdb, all)| format!("{rocksdb} of {all} us"));
-        [
-            format!("overload    {rate} records/s, {} of the {most} of saturation just before\n", ratio(rate, most)),
-            format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
-            format!("            with {due} due and {sent} sent in a second; {} turned away\n", taken.turned_away),
-            format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
-            format!("            nothing waits after {drained_ms} ms\n"),
-            format!("            p50 {p50_ms} ms and p99 {p99_ms} ms in the second that ends after {after_ms} ms\n"),
-            format!("            or {p50_verifications} and {p99_verifications} verifications\n"),
-            format!("            p50 {} ms in such seconds just before the overload\n", each(|it| it.p50_ms)),
-            format!("            or {} verifications\n", each(|it| it.p50_verifications)),
-            format!("            RocksDB's threads took {earlier} before, {during} during, {later} in that second\n"),
-        ]
-        .concat()
-    }
-}
-
-impl Trials {
-    fn text(&self, usual: &Saturation) -> String {
-        let rate = |rate: u64| format!("{rate} records/s, {} of saturation", ratio(rate, usual.records_per_second));
-        let mut lines = Vec::from_iter(self.overload.as_ref().map(Overload::text));
-        let without = |it: &Saturation| format!("{}; longest gap {} ms", rate(it.records_per_second), it.gap_ms);
-        lines.extend(self.dead.iter().map(|it| format!("one dead    {}\n", without(it))));
-        lines.extend(self.frozen.iter().map(|it| format!("one frozen  {}\n", without(it))));
-        lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
-        lines.extend(self.pages.as_ref().map(Pages::text));
-        lines.concat()
-    }
-}
-
-impl Pages {
-    /// Of the many forms, the largest and the slowest are shown.
-    fn text(&self) -> String {
-        let Self { start_ms, started_mib, first, searchable_ms, calls, slowest_ms, memory_mib: (before, after) } = self;
-        let (forms, others): (Vec<_>, Vec<_>) = first.iter().partition(|(path, ..)| path.starts_with("/acts/"));
-        let worst = [forms.iter().max_by_key(|(_, bytes, _)| bytes), forms.iter().max_by_key(|(.., ms)| ms)];
-        let rows = others.iter().chain(worst.into_iter().flatten());
-        let rows = rows.map(|(path, bytes, ms)| vec![path.clone(), bytes.div_ceil(1_000).to_string(), ms.to_string()]);
-        let lines = [
-            format!(
-                "pages       started in {start_ms} ms with {started_mib} MiB; its search had read all after {searchable_ms} ms\n"
-            ),
-            format!(
-                "            from {before} to {after} MiB in {calls} further calls, the slowest in {slowest_ms} ms\n"
-            ),
-            format!("            the last two rows are the largest and the slowest of {} forms\n", forms.len()),
-        ];
-        lines.concat() + &text::table(&["PAGE", "kB", "FIRST ms"], rows)
     }
 }
 
@@ -522,32 +309,6 @@ pub fn ms(time: Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
 }
 
-impl Latency {
-    fn row(&self, saturation: &Saturation) -> Vec<String> {
-        let sent = (self.rate, self.verified_per_core_second);
-        let load = load(sent, (saturation.records_per_second, saturation.verified_per_core_second));
-        vec![
-            self.rate.to_string(),
-            self.final_per_second.to_string(),
-            self.p50_ms.to_string(),
-            self.p99_ms.to_string(),
-            self.max_ms.to_string(),
-            self.cpu_us_per_record.to_string(),
-            self.unfinished.to_string(),
-            self.p50_verifications.to_string(),
-            self.p99_verifications.to_string(),
-            self.batch.to_string(),
-            load.to_string(),
-            self.slowest_write_ms.map_or_else(|| "-".to_owned(), |it| it.to_string()),
-        ]
-    }
-}
-
-/// One rate as a part of another, had the machine been as fast for both; each comes with its pace of verifying.
-fn load((rate, pace): (u64, u64), (most, its_pace): (u64, u64)) -> f64 {
-    ratio(rate, most.saturating_mul(pace).checked_div(its_pace).unwrap_or_default())
-}
-
 /// A count as a real number.
 pub fn real(count: u64) -> f64 {
     count.to_be_bytes().into_iter().fold(0.0, |high: f64, byte| high.mul_add(256.0, byte.into()))
@@ -563,28 +324,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_network_is_not_charged_with_what_rocksdb_does() {
-        let cost = Saturation {
-            cpu_us_per_record: 500.0,
-            rocksdb_us_per_record: 30.0,
-            stage_us_per_record: [("store".to_owned(), 70.0)].into(),
-            ..Saturation::default()
-        };
-        assert_eq!(cost.stages(), "store 70, RocksDB's threads 30, network and interface 400");
-    }
-
-    #[test]
     fn the_microseconds_of_a_long_run_are_all_counted() {
         assert_eq!(real(7_200_000_001).to_string(), "7200000001");
-    }
-
-    #[test]
-    fn a_rate_is_a_greater_load_on_a_machine_that_has_slowed_down() {
-        //    the pace now, the pace at saturation, the load
-        for (now, then, expected) in
-            [(20_000, 20_000, "0.7"), (10_000, 20_000, "1.4"), (20_000, 10_000, "0.35"), (20_000, 0, "0")]
-        {
-            assert_eq!(load((2_800, now), (4_000, then)).to_string(), expected, "{now} {then}");
-        }
     }
 }
