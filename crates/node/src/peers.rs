@@ -63,6 +63,7 @@ impl Peers {
             votes: self.shared.votes(&status),
             abstains: self.shared.abstains(&status),
             clock: Text(clock::now()),
+            decided: self.shared.store.head().height,
             pending: status.pending.map(Text),
         };
         let statement = Statement { heartbeat: Some(heartbeat), ..Statement::own(self.shared.store.ledger().newest()) };

@@ -72,9 +72,12 @@ impl BlockSync {
 
     /// Aims at the height that others have told of, if that is more than the block after the last: while its disk was
     /// full, this node heard of none, and on an idle ledger nobody speaks of them again.
+    ///
+    /// Votes tell only of the block before theirs, so one that has missed the very last one learns so from heartbeats.
     pub(crate) fn aim_at_others(&mut self) {
-        let reached = self.shared.status.get().reached_by(self.some_correct());
-        let next = self.shared.store.head().height.next();
+        let (status, head) = (self.shared.status.get(), self.shared.store.head().height);
+        self.search.compare(head, status.stated_by(self.some_correct()));
+        let (reached, next) = (status.reached_by(self.some_correct()), head.next());
         if let Some(reached) = reached.filter(|reached| next.is_some_and(|next| next < *reached)) {
             self.search.aim(reached);
         }
@@ -223,6 +226,8 @@ fn respond(net: &Handle, id: RequestId, answer: &Answer) {
 struct PeerSearch {
     /// The last height that others are known to have decided.
     target: Option<Height>,
+    /// This node's height when it last compared itself with the others.
+    compared: Option<Height>,
     /// The peer that was chosen last.
     last: Option<PeerName>,
     /// Peers that were of no use since another one was.
@@ -233,6 +238,13 @@ impl PeerSearch {
     /// Takes note that others have decided `height`.
     fn aim(&mut self, height: Height) {
         self.target = self.target.max(Some(height));
+    }
+
+    /// Aims at the height of `others` if this node has stood still below it; one that moves decides the blocks itself.
+    fn compare(&mut self, own: Height, others: Option<Height>) {
+        if self.compared.replace(own) == Some(own) && Some(own) < others {
+            self.target = self.target.max(others);
+        }
     }
 
     /// Takes note that this node has `height`.
@@ -286,6 +298,16 @@ mod tests {
         assert_eq!(search.choose(&peers), Some(order[0]));
         search.served();
         assert_eq!(search.choose(&peers), Some(order[1]));
+    }
+
+    #[test]
+    fn a_single_block_is_fetched_by_a_node_that_stands_still_without_it() {
+        let mut search = PeerSearch::default();
+        //    its own height, that of the others, the one aimed at
+        for (own, others, target) in [(5, 5, None), (5, 5, None), (6, 7, None), (7, 8, None), (7, 8, Some(8))] {
+            search.compare(Height::new(own).unwrap(), Height::new(others));
+            assert_eq!(search.target, target.and_then(Height::new), "{own} {others}");
+        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! What a program says of itself to the other nodes: when they connect, and from its loop every second.
 
-use plenary_core::{Digest, Moment};
+use plenary_core::{Digest, Height, Moment};
 use plenary_procedure::values::{Edition, Text};
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +26,9 @@ pub(crate) struct Heartbeat {
     pub(crate) abstains: bool,
     /// What its clock says.
     pub(crate) clock: Text<Moment>,
+    /// The height of its last block; older programs do not say it.
+    #[serde(default)]
+    pub(crate) decided: Height,
     /// The digest of its list of pending records, if it has any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) pending: Option<Text<Digest>>,

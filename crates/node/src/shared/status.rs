@@ -157,7 +157,16 @@ impl Status {
 
     /// The last height that one of any `count` nodes has decided.
     pub(crate) fn reached_by(&self, count: usize) -> Option<Height> {
-        let mut heights: Vec<Height> = self.peers.values().filter_map(|seen| seen.height).collect();
+        self.height_of(count, |seen| seen.height)
+    }
+
+    /// The same by their heartbeats, which also tell of the last block before a ledger falls idle.
+    pub(crate) fn stated_by(&self, count: usize) -> Option<Height> {
+        self.height_of(count, |seen| Some(seen.program.as_ref()?.heartbeat?.decided))
+    }
+
+    fn height_of(&self, count: usize, told: fn(&PeerStatus) -> Option<Height>) -> Option<Height> {
+        let mut heights: Vec<Height> = self.peers.values().filter_map(told).collect();
         heights.sort_unstable_by(|one, other| other.cmp(one));
         heights.get(count.checked_sub(1)?).copied()
     }
@@ -293,6 +302,16 @@ mod tests {
         assert_eq!(status.reached_by(0), None);
     }
 
+    #[test]
+    fn heartbeats_tell_of_the_last_block_unless_their_program_is_older() {
+        let (cell, now) = (StatusCell::default(), crate::testing::NOW);
+        for (seed, more) in [(1, r#","decided":900"#), (2, r#","decided":8"#), (3, "")] {
+            let said = format!(r#"{{"program":"1","editions":[],"heartbeat":{{"votes":true,"clock":"{now}"{more}}}}}"#);
+            cell.stated(crate::testing::peer(seed), Statement::decode(said.as_bytes()), now);
+        }
+        assert_eq!([2, 3].map(|count| cell.get().stated_by(count)), [8, 0].map(Height::new));
+    }
+
     /// One that says nothing after it has connected again is older than editions of the rules.
     #[test]
     fn a_program_counts_for_one_connection() {
@@ -309,8 +328,13 @@ mod tests {
     fn a_heartbeat_holds_until_the_next_one_or_another_connection() {
         let (cell, peer, now) = (StatusCell::default(), crate::testing::peer(1), Moment::default());
         let abstains_after = |abstains: Option<bool>| {
-            let heartbeat =
-                abstains.map(|abstains| Heartbeat { votes: false, abstains, clock: Text(now), pending: None });
+            let heartbeat = abstains.map(|abstains| Heartbeat {
+                votes: false,
+                abstains,
+                clock: Text(now),
+                decided: Height::LAST,
+                pending: None,
+            });
             cell.stated(peer, Some(Statement { heartbeat, ..Statement::own(Edition::NEWEST) }), now);
             cell.get().peers[&peer].abstains()
         };
