@@ -13,7 +13,7 @@ use tempfile::TempDir;
 use crate::typed::Done;
 
 /// How often something is asked before a test gives up; each time takes a process.
-const PATIENCE: u32 = 20_000;
+pub(crate) const PATIENCE: u32 = 20_000;
 
 /// One network at a time: each looks for free ports.
 static ALONE: Mutex<()> = Mutex::new(());
@@ -49,8 +49,24 @@ impl Machine {
         fs::read_to_string(self.node(name).join("log")).unwrap()
     }
 
+    pub(crate) fn pid(&self, name: &str) -> String {
+        fs::read_to_string(self.node(name).join("pid")).unwrap()
+    }
+
+    pub(crate) fn signal(&self, name: &str, signal: &str) {
+        assert!(
+            Command::new("sh").args(["-c", &format!("kill -{signal} {}", self.pid(name))]).status().unwrap().success()
+        );
+    }
+
     pub(crate) fn url(&self, name: &str) -> String {
         format!("http://{}", Config::read(&self.node(name)).unwrap().web.listen)
+    }
+
+    /// What a node answers its operator at `path`, and the status code.
+    pub(crate) fn ops(&self, name: &str, path: &str) -> String {
+        let url = format!("http://{}/{path}", Config::read(&self.node(name)).unwrap().ops.listen);
+        Done::of(Command::new("curl").args(["--silent", "--write-out", "%{http_code}", &url])).data
     }
 
     pub(crate) fn command(&self, line: &str) -> Command {

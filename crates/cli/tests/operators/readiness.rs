@@ -5,9 +5,7 @@ use std::{
     process::{Child, Command, Stdio},
 };
 
-use plenary_node::config::Config;
-
-use crate::{machine::Machine, typed::Done};
+use crate::machine::Machine;
 
 /// The node that is asked, the one in trouble, and another one.
 const ASKED: &str = "secretariat";
@@ -15,11 +13,6 @@ const PATIENT: &str = "operator-a";
 const OTHER: &str = "regulator-b";
 
 impl Machine {
-    fn ops(&self, name: &str, path: &str) -> String {
-        let url = format!("http://{}/{path}", Config::read(&self.node(name)).unwrap().ops.listen);
-        Done::of(Command::new("curl").args(["--silent", "--write-out", "%{http_code}", &url])).data
-    }
-
     /// Waits until a node says `words`; then all four say that `check` fails.
     fn all_say(&self, name: &str, check: &str, words: &str) {
         let home = format!("--home {}", self.node(name).display());
@@ -32,16 +25,6 @@ impl Machine {
         let ready = self.ops(name, "readyz");
         assert!(ready.ends_with("503") && ready.contains(words), "{ready}");
         assert!(self.ops(name, "metrics").contains(&format!("plenary_check{{check=\"{check}\"}} 0")));
-    }
-
-    fn pid(&self, name: &str) -> String {
-        fs::read_to_string(self.node(name).join("pid")).unwrap()
-    }
-
-    fn signal(&self, name: &str, signal: &str) {
-        assert!(
-            Command::new("sh").args(["-c", &format!("kill -{signal} {}", self.pid(name))]).status().unwrap().success()
-        );
     }
 
     /// Starts the patient anew, with `before` ahead of the program on its line.

@@ -1,11 +1,14 @@
 //! What an operator meets: a lost journal, lost blocks, few open files, and a disk that fills up.
 
-use std::{fs, os::unix::fs::FileExt as _, process::Command};
+use std::{fs, os::unix::fs::FileExt as _, path::PathBuf, process::Command};
 
 use plenary_core::{genesis::Genesis, keys::ValidatorKey};
 use plenary_node::home::{Home, journal::JournalFile};
 
-use crate::{machine::Machine, typed::Done};
+use crate::{
+    machine::{Machine, PATIENCE},
+    typed::Done,
+};
 
 impl Machine {
     /// Waits until the status of a node says `words`.
@@ -160,8 +163,8 @@ fn a_node_that_found_no_room_is_made_by_the_next_attempt() {
     machine.must(&prepare);
 }
 
-#[test]
-fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
+/// A network of which regulator-b has paused, and the file that fills its disk.
+fn with_a_full_disk() -> (Machine, PathBuf) {
     const MARGIN: u64 = 1 << 30;
     let machine = Machine::new();
     machine.must("testnet up");
@@ -181,6 +184,12 @@ fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
     let filled = Command::new("fallocate").args(["-l", &(2 * MARGIN).to_string()]).arg(&filler).status().unwrap();
     assert!(filled.success());
     machine.wait_for("regulator-b", "MiB are free on the disk; it takes part again once there is room");
+    (machine, filler)
+}
+
+#[test]
+fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
+    let (machine, filler) = with_a_full_disk();
     (0..20).for_each(|number| machine.register(&format!("meanwhile-{number}"), ""));
     fs::remove_file(&filler).unwrap();
     machine.until(&format!("organization show meanwhile-19 --node {}", machine.url("regulator-b")), "Example");
@@ -188,6 +197,29 @@ fn a_node_pauses_before_the_disk_is_full_and_goes_on_by_itself() {
     // It has heard of the last record long before it came to the blocks that could not have had it.
     let log = machine.log("regulator-b");
     assert!(log.contains("there is room on the disk again") && !log.contains("leaves out"), "{log}");
+}
+
+/// Cut off, it does not get the record; paused, it does not take the certificate that comes with each new connection.
+#[test]
+fn a_node_that_has_missed_the_last_block_of_an_idle_ledger_fetches_it() {
+    let (machine, filler) = with_a_full_disk();
+    let others = ["secretariat", "operator-a", "university-c"];
+    let await_peers = |count| {
+        for name in others {
+            let figure = format!("\nplenary_peers_connected {count}\n");
+            assert!((0..PATIENCE).any(|_| machine.ops(name, "metrics").contains(&figure)), "{name}: {figure}");
+        }
+    };
+    machine.signal("regulator-b", "STOP");
+    await_peers(2);
+    machine.register("missed", "");
+    machine.signal("regulator-b", "CONT");
+    await_peers(3);
+    machine.wait_for("regulator-b", "4 of 4 validators reachable");
+    let show = format!("organization show missed --node {}", machine.url("regulator-b"));
+    assert_ne!(machine.type_in(&show).code, Some(0));
+    fs::remove_file(&filler).unwrap();
+    machine.until(&show, "Example");
 }
 
 #[test]
