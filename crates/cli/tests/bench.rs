@@ -100,9 +100,11 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
         "/overload/sent_per_second",
         "/overload/taken/memory_each_second_mib/1",
         "/overload/after_ms",
+        "/overload/afterwards/verified_per_core_second",
         "/dead/gap_ms",
         "/frozen/gap_ms",
         "/catch_up_per_second",
+        "/catch_up_verified_per_core_second",
         "/pages/start_ms",
     ] {
         assert!(Some(0) < figures.pointer(pointer).and_then(Value::as_u64), "{pointer}: {figures}");

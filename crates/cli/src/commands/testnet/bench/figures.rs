@@ -84,6 +84,8 @@ pub struct Trials {
     pub pages: Option<Pages>,
     /// The records that a node without a ledger got in a second.
     pub catch_up_per_second: Option<u64>,
+    /// The signatures that a core verified in a second meanwhile.
+    pub catch_up_verified_per_core_second: Option<u64>,
 }
 
 /// What became of more records than the validators take.
@@ -105,6 +107,8 @@ pub struct Overload {
     pub after: Latency,
     /// How long after the overload that second ended, in milliseconds.
     pub after_ms: u64,
+    /// Saturation once more. The ledger grows all the while, so the overload lies between this and `before`.
+    pub afterwards: Saturation,
 }
 
 /// The pages of a node that has just started.

@@ -44,7 +44,8 @@ impl Load<'_> {
     /// Signs enough for so many to be `offered` in a second, or else for as many as are taken.
     pub fn prepare(&mut self, offered: Option<u64>) -> Result<SaturationRun, Problem> {
         let (window, in_flight) = (Duration::from_secs(self.args.seconds.into()), self.args.in_flight.into());
-        let count = offered.unwrap_or(self.ceiling).saturating_mul(window.saturating_add(WARM_UP).as_secs());
+        let within = |time: Duration| offered.unwrap_or(self.ceiling).saturating_mul(time.as_secs());
+        let count = within(WARM_UP).max(in_flight).saturating_add(within(window));
         // The last call may begin just before the end, and takes a whole batch.
         let records = self.workload.make(count.saturating_add(in_flight).saturating_add(self.args.batch.into()))?;
         Ok(SaturationRun { records, batch: self.args.batch.into(), in_flight, window, offered })

@@ -145,14 +145,20 @@ impl Saturation {
         let parts = self.memory_each_second_mib.chunks(self.memory_each_second_mib.len().div_ceil(6).max(1));
         parts.filter_map(|part| part.iter().max()).map(u64::to_string).collect::<Vec<_>>().join(", ")
     }
+
+    /// The records that were committed while a core verified a signature.
+    fn share(&self) -> f64 {
+        real(self.records_per_second) / real(self.verified_per_core_second.max(1))
+    }
 }
 
 impl Overload {
     fn text(&self) -> String {
-        let Self { before, usual, due_per_second: due, sent_per_second: sent, taken, drained_ms, after, after_ms } =
-            self;
-        let (rate, most) = (taken.records_per_second, before.records_per_second);
-        let share = |it: &Saturation| real(it.records_per_second) / it.pace();
+        let Self { before, usual, taken, drained_ms, after, after_ms, afterwards, .. } = self;
+        let (due, sent) = (self.due_per_second, self.sent_per_second);
+        let [rate, most, again] = [taken, before, afterwards].map(|it| it.records_per_second);
+        let of_mean = ratio(rate, most.midpoint(again));
+        let at_same_pace = taken.share() / before.share().midpoint(afterwards.share());
         let Latency { p50_ms, p99_ms, p50_verifications, p99_verifications, .. } = after;
         let each =
             |figure: fn(&Latency) -> f64| Vec::from_iter(usual.iter().map(|it| figure(it).to_string())).join(", ");
@@ -164,7 +170,9 @@ impl Overload {
         .map(|(rocksdb, all)| format!("{rocksdb} of {all} us"));
         [
             format!("overload    {rate} records/s, {} of the {most} of saturation just before\n", ratio(rate, most)),
-            format!("            {:.2} of it at the same pace of verifying\n", share(taken) / share(before)),
+            format!("            {:.2} of it at the same pace of verifying\n", taken.share() / before.share()),
+            format!("            {of_mean} of the mean of that and the {again} of saturation afterwards\n"),
+            format!("            {at_same_pace:.2} of the mean at the same pace of verifying\n"),
             format!("            with {due} due and {sent} sent in a second; {} turned away\n", taken.turned_away),
             format!("            {} MiB before, then {}\n", before.memory_mib, taken.memory()),
             format!("            nothing waits after {drained_ms} ms\n"),
@@ -185,7 +193,11 @@ impl Trials {
         let without = |it: &Saturation| format!("{}; longest gap {} ms", rate(it.records_per_second), it.gap_ms);
         lines.extend(self.dead.iter().map(|it| format!("one dead    {}\n", without(it))));
         lines.extend(self.frozen.iter().map(|it| format!("one frozen  {}\n", without(it))));
-        lines.extend(self.catch_up_per_second.map(|it| format!("catching up {}\n", rate(it))));
+        if let Some((records, pace)) = self.catch_up_per_second.zip(self.catch_up_verified_per_core_second) {
+            let times = real(records) / real(pace.max(1)) / usual.share();
+            lines.push(format!("catching up {}\n", rate(records)));
+            lines.push(format!("            {times:.2} of it at the same pace of verifying\n"));
+        }
         lines.extend(self.pages.as_ref().map(Pages::text));
         lines.concat()
     }
@@ -278,16 +290,28 @@ mod tests {
             drained_ms: 2_000,
             after: second(11.0, 88.0),
             after_ms: 4_100,
+            afterwards: run(1_080, 6_000, 0),
         };
-        let (dead, frozen) = (Some(run(3_000, 0, 400)), Some(run(2_250, 0, 900)));
-        let text = Trials { overload: Some(overload), dead, frozen, ..Trials::default() }.text(&run(2_500, 0, 0));
+        let trials = Trials {
+            overload: Some(overload),
+            dead: Some(run(3_000, 0, 400)),
+            frozen: Some(run(2_250, 0, 900)),
+            pages: None,
+            catch_up_per_second: Some(9_000),
+            catch_up_verified_per_core_second: Some(8_000),
+        };
+        let text = trials.text(&run(2_500, 10_000, 0));
         for line in [
             "overload    1500 records/s, 0.75 of the 2000 of saturation just before",
             "0.94 of it at the same pace of verifying",
+            "0.97 of the mean of that and the 1080 of saturation afterwards",
+            "0.99 of the mean at the same pace of verifying",
             "p50 8, 9.5 ms in such seconds just before the overload",
             "or 80, 95 verifications",
             "one dead    3000 records/s, 1.2 of saturation; longest gap 400 ms",
             "one frozen  2250 records/s, 0.9 of saturation; longest gap 900 ms",
+            "catching up 9000 records/s, 3.6 of saturation",
+            "4.50 of it at the same pace of verifying",
         ] {
             assert!(text.lines().any(|told| told.trim() == line), "{line}:\n{text}");
         }

@@ -26,7 +26,7 @@ use super::{
 };
 use crate::problem::Problem;
 
-/// How long records flow before the measurement begins.
+/// How long records flow before the measurement begins, at least.
 pub const WARM_UP: Duration = Duration::from_secs(3);
 
 /// Connections to each node.
@@ -84,6 +84,14 @@ impl SaturationRun {
         Ok((flow, told, pumps))
     }
 
+    /// Whether the measurement may begin, with so many records `committed`.
+    ///
+    /// Those that are sent at once in the beginning are all verified before they are committed, which takes many
+    /// validators on few cores longer than `WARM_UP`. What is offered at a rate has no such beginning.
+    fn is_warm(&self, after: Duration, committed: u64) -> bool {
+        WARM_UP <= after && (self.offered.is_some() || self.in_flight <= committed || REST_WITHIN <= after)
+    }
+
     /// Sends all of the records however long that takes, and waits until as many are committed.
     pub async fn deliver(self, nodes: &Nodes) -> Result<(), Problem> {
         let (all, in_flight, (before, _)) = (count(&self.records), self.in_flight, nodes.committed().await?);
@@ -121,7 +129,7 @@ impl SaturationRun {
         let mut begun = None;
         let start = Instant::now();
         let (mut last, mut gap) = ((0, start), Duration::ZERO);
-        let end = WARM_UP.saturating_add(window);
+        let mut end = Duration::MAX;
         while start.elapsed() < end {
             if flow.is_dry() {
                 return Ok(None);
@@ -129,9 +137,10 @@ impl SaturationRun {
             if count(&memory_each_second_mib) <= start.elapsed().as_secs() {
                 memory_each_second_mib.push(nodes.memory_mib()?);
             }
-            if begun.is_none() && WARM_UP <= start.elapsed() {
-                begun = Some((nodes.mark().await?, Gauge::start()));
-                (last.1, gap) = (Instant::now(), Duration::ZERO);
+            if begun.is_none() && flow.saturation.is_warm(start.elapsed(), last.0) {
+                end = flow.saturation.offered.map_or_else(|| start.elapsed(), |_| WARM_UP).saturating_add(window);
+                // The gap into which the event falls counts whole, from the block before it.
+                (begun, gap) = (Some((nodes.mark().await?, Gauge::start())), Duration::ZERO);
                 event().await?;
             }
             let done = nodes.committed().await?.0.saturating_sub(before);
@@ -151,7 +160,7 @@ impl SaturationRun {
             }
         }
         let ended = nodes.mark().await?;
-        let (begun, gauge) = begun.ok_or(Problem::Defect("the network did not answer while it was to be measured"))?;
+        let (begun, gauge) = begun.ok_or(Problem::Defect("a measurement has ended before it began"))?;
         let verified_per_core_second = gauge.read()?;
         pumps.shutdown().await;
         let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
@@ -221,5 +230,25 @@ pub fn is_passing(error: &ClientError) -> bool {
         | ClientError::Untrusted { .. }
         | ClientError::Unsigned { .. }
         | ClientError::Protocol { .. } => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_is_measured_before_the_first_records_are_committed() {
+        for (offered, after, committed, is_warm) in [
+            (None, Duration::ZERO, 100, false),
+            (None, WARM_UP, 99, false),
+            (None, WARM_UP, 100, true),
+            (None, REST_WITHIN, 0, true),
+            (Some(1), Duration::ZERO, 0, false),
+            (Some(1), WARM_UP, 0, true),
+        ] {
+            let run = SaturationRun { records: Vec::new(), batch: 1, in_flight: 100, window: Duration::ZERO, offered };
+            assert_eq!(run.is_warm(after, committed), is_warm, "{offered:?} {after:?} {committed}");
+        }
     }
 }

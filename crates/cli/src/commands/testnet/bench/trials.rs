@@ -6,6 +6,7 @@ use tokio::time::Instant;
 
 use super::{
     figures::{Overload, Saturation, Trials, ms},
+    gauge::Gauge,
     load::Load,
     nodes::{Nodes, start},
     pages,
@@ -44,8 +45,10 @@ pub async fn run(load: &mut Load<'_>, called: &str, screen: &mut Screen<'_>) -> 
                 network.stop(slice::from_ref(last)).await?;
                 let aside = network.node(last).set_ledger_aside()?;
                 fs::remove_dir_all(&aside).map_err(|error| Problem::file(&aside, error))?;
+                let gauge = Gauge::start();
                 trials.catch_up_per_second =
                     records.saturating_mul(1_000).checked_div(start(network, last, height).await?);
+                trials.catch_up_verified_per_core_second = Some(gauge.read()?);
             }
         }
     }
@@ -77,7 +80,8 @@ async fn overload(load: &mut Load<'_>) -> Result<Overload, Problem> {
     }
     let after_ms = ms(ended.elapsed());
     let sent_per_second = sent.checked_div(seconds).unwrap_or(0);
-    Ok(Overload { before, usual, due_per_second, sent_per_second, taken, drained_ms, after, after_ms })
+    let afterwards = load.saturate().await?;
+    Ok(Overload { before, usual, due_per_second, sent_per_second, taken, drained_ms, after, after_ms, afterwards })
 }
 
 /// What the `others` commit from the moment at which a validator is made to `fail`; it is back with them afterwards.
