@@ -68,6 +68,14 @@ struct Flow {
     turned_away: AtomicU64,
 }
 
+/// What a look at the ledger has found, so long `after` the first record was sent.
+#[derive(Debug)]
+struct Look {
+    after: Duration,
+    committed: u64,
+    found_block: bool,
+}
+
 /// The connections that send.
 type Pumps = JoinSet<Result<(), ClientError>>;
 
@@ -84,12 +92,24 @@ impl SaturationRun {
         Ok((flow, told, pumps))
     }
 
-    /// Whether the measurement may begin, with so many records `committed`.
+    /// Whether the measurement begins.
     ///
-    /// Those that are sent at once in the beginning are all verified before they are committed, which takes many
+    /// The records that are sent at once in the beginning are all verified before they are committed, which takes many
     /// validators on few cores longer than `WARM_UP`. What is offered at a rate has no such beginning.
-    fn is_warm(&self, after: Duration, committed: u64) -> bool {
-        WARM_UP <= after && (self.offered.is_some() || self.in_flight <= committed || REST_WITHIN <= after)
+    fn begins(&self, look: &Look) -> bool {
+        let is_steady = look.found_block && self.in_flight <= look.committed;
+        WARM_UP <= look.after && (self.offered.is_some() || is_steady || REST_WITHIN <= look.after)
+    }
+
+    /// Whether the one ends that has gone on `since`.
+    ///
+    /// What began with a block ends with one, or work on the last would count without its records.
+    fn ends(&self, since: Duration, look: &Look) -> bool {
+        let (since, beyond) = match self.offered {
+            Some(_) => (WARM_UP, Duration::ZERO),
+            None => (since, if look.found_block { Duration::ZERO } else { REST_WITHIN }),
+        };
+        since.saturating_add(self.window).saturating_add(beyond) <= look.after
     }
 
     /// Sends all of the records however long that takes, and waits until as many are committed.
@@ -123,33 +143,35 @@ impl SaturationRun {
         nodes: &Nodes,
         event: impl AsyncFn() -> Result<(), Problem>,
     ) -> Result<Option<(Saturation, Vec<String>)>, Problem> {
-        let (window, mut memory_each_second_mib) = (self.window, Vec::new());
+        let (planned, mut memory_each_second_mib) = (WARM_UP.saturating_add(self.window), Vec::new());
         let (flow, told, mut pumps) = self.begin(nodes)?;
         let (before, _) = nodes.committed().await?;
         let mut begun = None;
         let start = Instant::now();
         let (mut last, mut gap) = ((0, start), Duration::ZERO);
-        let mut end = Duration::MAX;
-        while start.elapsed() < end {
+        let (begun, gauge) = loop {
             if flow.is_dry() {
                 return Ok(None);
             }
             if count(&memory_each_second_mib) <= start.elapsed().as_secs() {
                 memory_each_second_mib.push(nodes.memory_mib()?);
             }
-            if begun.is_none() && flow.saturation.is_warm(start.elapsed(), last.0) {
-                end = flow.saturation.offered.map_or_else(|| start.elapsed(), |_| WARM_UP).saturating_add(window);
-                // The gap into which the event falls counts whole, from the block before it.
-                (begun, gap) = (Some((nodes.mark().await?, Gauge::start())), Duration::ZERO);
-                event().await?;
-            }
             let done = nodes.committed().await?.0.saturating_sub(before);
+            let look = Look { after: start.elapsed(), committed: done, found_block: last.0 < done };
             gap = gap.max(last.1.elapsed());
-            if last.0 < done {
+            if look.found_block {
                 last = (done, Instant::now());
             }
+            if let Some((_, begun)) = begun.take_if(|(since, _)| flow.saturation.ends(*since, &look)) {
+                break begun;
+            }
+            if begun.is_none() && flow.saturation.begins(&look) {
+                // The gap into which the event falls counts whole, from the block before it.
+                (begun, gap) = (Some((look.after, (nodes.mark().await?, Gauge::start()))), Duration::ZERO);
+                event().await?;
+            }
             told.send_replace(match flow.saturation.offered {
-                Some(rate) => rate.saturating_mul(ms(start.elapsed())) / 1_000,
+                Some(rate) => rate.saturating_mul(ms(look.after.min(planned))) / 1_000,
                 None => done.saturating_add(flow.saturation.in_flight),
             });
             tokio::select! {
@@ -158,9 +180,8 @@ impl SaturationRun {
                     ended.map_err(|_| Problem::Defect("a sender was lost"))??;
                 }
             }
-        }
+        };
         let ended = nodes.mark().await?;
-        let (begun, gauge) = begun.ok_or(Problem::Defect("a measurement has ended before it began"))?;
         let verified_per_core_second = gauge.read()?;
         pumps.shutdown().await;
         let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
@@ -237,18 +258,38 @@ pub fn is_passing(error: &ClientError) -> bool {
 mod tests {
     use super::*;
 
+    fn run(offered: Option<u64>) -> SaturationRun {
+        SaturationRun { records: Vec::new(), batch: 1, in_flight: 100, window: Duration::from_secs(10), offered }
+    }
+
     #[test]
-    fn nothing_is_measured_before_the_first_records_are_committed() {
-        for (offered, after, committed, is_warm) in [
-            (None, Duration::ZERO, 100, false),
-            (None, WARM_UP, 99, false),
-            (None, WARM_UP, 100, true),
-            (None, REST_WITHIN, 0, true),
-            (Some(1), Duration::ZERO, 0, false),
-            (Some(1), WARM_UP, 0, true),
+    fn saturation_begins_with_a_block_once_the_first_records_are_committed() {
+        for (offered, second, committed, found_block, begins) in [
+            (None, 2, 100, true, false),
+            (None, 3, 99, true, false),
+            (None, 3, 100, false, false),
+            (None, 3, 100, true, true),
+            (None, 60, 0, false, true),
+            (Some(1), 2, 0, false, false),
+            (Some(1), 3, 0, false, true),
         ] {
-            let run = SaturationRun { records: Vec::new(), batch: 1, in_flight: 100, window: Duration::ZERO, offered };
-            assert_eq!(run.is_warm(after, committed), is_warm, "{offered:?} {after:?} {committed}");
+            let look = Look { after: Duration::from_secs(second), committed, found_block };
+            assert_eq!(run(offered).begins(&look), begins, "{offered:?} {look:?}");
+        }
+    }
+
+    #[test]
+    fn saturation_ends_with_a_block_and_an_offer_when_its_records_do() {
+        for (offered, second, found_block, ends) in [
+            (None, 14, true, false),
+            (None, 15, false, false),
+            (None, 15, true, true),
+            (None, 75, false, true),
+            (Some(1), 12, true, false),
+            (Some(1), 13, false, true),
+        ] {
+            let look = Look { after: Duration::from_secs(second), committed: 0, found_block };
+            assert_eq!(run(offered).ends(Duration::from_secs(5), &look), ends, "{offered:?} {look:?}");
         }
     }
 }
