@@ -136,6 +136,11 @@ impl Events {
         self.documents.take()
     }
 
+    /// Whether a message of records is here, which comes after every other event.
+    pub fn has_records(&self) -> bool {
+        !self.messages.records.is_empty()
+    }
+
     /// The next event, or `None` once the network has stopped and let go of
     /// its port.
     pub async fn next(&mut self) -> Option<Event> {
@@ -169,4 +174,29 @@ pub(crate) fn event_queues() -> (EventSenders, Events) {
     let receivers = PerTopic { agreement: agreement.1, cosignatures: cosignatures.1, records: records.1 };
     let events = Events { control: control_receiver, documents: Some(documents_receiver), messages: receivers };
     (EventSenders { control, documents, messages: senders }, events)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use libp2p::PeerId;
+    use tokio::sync::Semaphore;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn records_are_overtaken_and_known_to_be_here() {
+        let ((senders, mut events), author) = (event_queues(), PeerName::from_id(PeerId::random()));
+        for topic in [Topic::Records, Topic::Agreement] {
+            let id = MessageId { topic, forwarder: author, gossip: None };
+            let event = Event::Message { topic, author, bytes: Vec::new(), id };
+            let permit = Arc::new(Semaphore::new(1)).try_acquire_owned().unwrap();
+            senders.messages.of(topic).try_send(Delivery { event, _permit: permit }).unwrap();
+        }
+        for (next, has_records) in [(Topic::Agreement, true), (Topic::Records, false)] {
+            assert!(matches!(events.next().await, Some(Event::Message { topic, .. }) if topic == next));
+            assert_eq!(events.has_records(), has_records);
+        }
+    }
 }

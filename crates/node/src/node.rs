@@ -190,7 +190,7 @@ impl Node {
             if sources.submit.is_empty() || self.gossip.is_full() {
                 self.gossip.send(clock::now());
             }
-            self.fill_in_outlines()?;
+            self.fill_in_outlines(&sources.net)?;
             if self.pacing.releases(self.mempool.len(), clock::now()) {
                 self.inputs.push_back(Input::RecordsWaiting);
             }

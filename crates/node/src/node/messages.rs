@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
 use plenary_core::{Block, CodecError, Height, RecordError, UnreadRecord, VerifiedRecord};
-use plenary_net::{MessageId, PeerName, Topic};
+use plenary_net::{Events, MessageId, PeerName, Topic};
 use plenary_procedure::execute::Base as _;
 use thiserror::Error;
 use tokio::time::Instant;
@@ -123,6 +123,9 @@ impl Node {
                 if matches!(message, Message::Vote(_)) && !id.is_direct() {
                     self.shared.status.update(|status| status.peer(author).gossiped = Some(clock::now()));
                 }
+                if let Message::Proposal(proposal) = &message {
+                    self.outlines.came_whole(author, &proposal.head);
+                }
                 self.hear(author, message);
             }
         }
@@ -130,7 +133,7 @@ impl Node {
     }
 
     /// Hands the replica the proposals whose outlines can be filled in, and asks for those that cannot.
-    pub(super) fn fill_in_outlines(&mut self) -> Result<(), NodeError> {
+    pub(super) fn fill_in_outlines(&mut self, events: &Events) -> Result<(), NodeError> {
         for is_last_try in [false, true] {
             if !self.outlines.is_waiting() {
                 return Ok(());
@@ -143,7 +146,7 @@ impl Node {
                 self.hear(author, Message::Proposal(proposal));
             }
         }
-        for (peer, want) in self.outlines.take_overdue(clock::now()) {
+        for (peer, want) in self.outlines.take_overdue(clock::now(), events.has_records()) {
             debug!(%peer, "a proposal names records that are not here");
             self.send_over_link(Some(peer), want.encode());
         }

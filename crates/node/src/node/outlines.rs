@@ -31,6 +31,9 @@ const WHOLE_RECORDS_MAX: usize = 8;
 /// How long missing records are waited for before the whole proposal is asked for.
 const PATIENCE_MS: u64 = 30;
 
+/// The same while messages of records are unread, which an outline overtakes. It ends, since a peer can send ever more.
+const READING_MS: u64 = 200;
+
 /// What nodes say over links about proposals.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum OutlineMessage {
@@ -73,8 +76,16 @@ struct Waiting {
     outline: Box<Outline>,
     /// How many of its first records were found; none once all were, and did not make the block.
     found: Option<usize>,
-    /// When records were first missed. The time for verifying those that were here is no waiting.
-    since: Option<Moment>,
+    wait: Wait,
+}
+
+#[derive(Clone, Copy)]
+enum Wait {
+    /// The time for verifying the records that were here is no waiting.
+    NotBegun,
+    Since(Moment),
+    /// The whole was asked for; the few missing records may still be here before it.
+    Asked,
 }
 
 impl Outlines {
@@ -97,7 +108,12 @@ impl Outlines {
     }
 
     pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>) {
-        self.waiting.insert(peer, Waiting { outline, found: Some(0), since: None });
+        self.waiting.insert(peer, Waiting { outline, found: Some(0), wait: Wait::NotBegun });
+    }
+
+    /// Gives up the outline of a proposal that `peer` has sent whole.
+    pub(crate) fn came_whole(&mut self, peer: PeerName, head: &ProposalHead) {
+        self.waiting.retain(|sender, waiting| *sender != peer || waiting.outline.head != *head);
     }
 
     pub(crate) fn is_waiting(&self) -> bool {
@@ -117,17 +133,31 @@ impl Outlines {
         whole
     }
 
-    /// When the first one has waited long enough.
+    /// When the first one may have waited long enough.
     pub(crate) fn due(&self) -> Option<Moment> {
-        self.waiting.values().filter_map(|waiting| waiting.since).min().map(|since| since.plus_ms(PATIENCE_MS))
+        let due = |waiting: &Waiting| match waiting.wait {
+            Wait::Since(since) => Some(since.plus_ms(PATIENCE_MS)),
+            Wait::NotBegun | Wait::Asked => None,
+        };
+        self.waiting.values().filter_map(due).min()
     }
 
-    /// Gives up those that have, for the questions to ask instead; new ones begin to wait.
-    pub(crate) fn take_overdue(&mut self, now: Moment) -> Vec<(PeerName, OutlineMessage)> {
-        // The clock may have been set back.
-        let is_over = |since: Moment| now < since || since.plus_ms(PATIENCE_MS) <= now;
-        let overdue = self.waiting.extract_if(.., |_, waiting| is_over(*waiting.since.get_or_insert(now)));
-        overdue.map(|(peer, waiting)| (peer, OutlineMessage::Want(waiting.outline.head.block))).collect()
+    /// The questions to ask about those that have, each once; new ones begin to wait.
+    pub(crate) fn take_overdue(&mut self, now: Moment, has_unread_records: bool) -> Vec<(PeerName, OutlineMessage)> {
+        let patience = if has_unread_records { READING_MS } else { PATIENCE_MS };
+        let mut questions = Vec::new();
+        for (peer, waiting) in &mut self.waiting {
+            match waiting.wait {
+                Wait::NotBegun => waiting.wait = Wait::Since(now),
+                // The clock may have been set back.
+                Wait::Since(since) if now < since || since.plus_ms(patience) <= now => {
+                    waiting.wait = Wait::Asked;
+                    questions.push((*peer, OutlineMessage::Want(waiting.outline.head.block)));
+                }
+                Wait::Since(_) | Wait::Asked => {}
+            }
+        }
+        questions
     }
 }
 
@@ -190,11 +220,38 @@ mod tests {
         assert_eq!(outlines.fill_in(&waiting(&records[..11]), HEIGHT), []);
         // To verify what was here has taken a while.
         let missed = NOW.plus_ms(PATIENCE_MS);
-        assert_eq!(outlines.take_overdue(missed), []);
-        assert_eq!(outlines.take_overdue(missed.plus_ms(PATIENCE_MS - 1)), []);
+        assert_eq!(outlines.take_overdue(missed, false), []);
+        assert_eq!(outlines.take_overdue(missed.plus_ms(PATIENCE_MS - 1), false), []);
         assert_eq!(outlines.due(), Some(missed.plus_ms(PATIENCE_MS)));
         assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), [(peer(1), (proposal(&records), records))]);
         assert_eq!(outlines.due(), None);
+    }
+
+    #[test]
+    fn unread_records_put_off_the_question_but_not_for_ever() {
+        for (now, has_unread_records, questions) in [
+            (NOW.plus_ms(PATIENCE_MS), false, 1),
+            (NOW.plus_ms(READING_MS - 1), true, 0),
+            (NOW.plus_ms(READING_MS), true, 1),
+            (Moment::default(), true, 1),
+        ] {
+            let mut outlines = having(&proposal(&records(12)));
+            assert_eq!(outlines.take_overdue(NOW, has_unread_records), []);
+            assert_eq!(outlines.take_overdue(now, has_unread_records).len(), questions, "{now} {has_unread_records}");
+        }
+    }
+
+    #[test]
+    fn an_outline_that_was_asked_about_is_kept_until_its_sender_has_answered() {
+        let records = records(12);
+        let (asked, other) = (proposal(&records), proposal(&records[1..]));
+        for (sender, whole, is_filled_in) in [(1, &asked, false), (2, &asked, true), (1, &other, true)] {
+            let mut outlines = having(&asked);
+            let questions = [0, 1, 2].map(|waits| outlines.take_overdue(NOW.plus_ms(waits * PATIENCE_MS), false).len());
+            assert_eq!((questions, outlines.due()), ([0, 1, 0], None));
+            outlines.came_whole(peer(sender), &whole.head);
+            assert_eq!(!outlines.fill_in(&waiting(&records), HEIGHT).is_empty(), is_filled_in, "from {sender}");
+        }
     }
 
     #[test]
@@ -216,9 +273,9 @@ mod tests {
         records[3] = other;
         let mut outlines = having(&proposal);
         assert_eq!(outlines.fill_in(&waiting(&records), HEIGHT), []);
-        assert_eq!(outlines.take_overdue(NOW), []);
+        assert_eq!(outlines.take_overdue(NOW, false), []);
         let wanted = (peer(1), OutlineMessage::Want(proposal.head.block));
-        assert_eq!(outlines.take_overdue(outlines.due().unwrap()), [wanted]);
+        assert_eq!(outlines.take_overdue(outlines.due().unwrap(), false), [wanted]);
     }
 
     #[test]
