@@ -65,7 +65,7 @@ pub struct Shelf {
     sound: Mutex<BTreeSet<Digest>>,
     /// Those that have come in since `take_arrived` was last called.
     arrived: Mutex<BTreeSet<Digest>>,
-    /// Those that were here at the start, or have come in since.
+    /// Those that were here at the start, or have come in or been found since.
     seen: AtomicBloomFilter<RandomState>,
 }
 
@@ -113,10 +113,14 @@ impl Shelf {
 
     /// The size of a whole document, if it is here.
     pub fn size(&self, digest: &Digest) -> Option<u64> {
-        fs::metadata(self.place(digest)).ok().map(|data| data.len())
+        let data = fs::metadata(self.place(digest)).ok()?;
+        self.seen.insert(digest.as_bytes());
+        Some(data.len())
     }
 
-    /// False if a document is not here, unless it was put into the folder by hand; the disk is not asked.
+    /// False if a document is not here; the disk is not asked.
+    ///
+    /// One that is put into the folder by hand counts once its size has been asked for.
     pub fn may_hold(&self, digest: &Digest) -> bool {
         self.seen.contains(digest.as_bytes())
     }

@@ -42,6 +42,15 @@ fn what_is_not_here_is_told_without_the_disk() {
 }
 
 #[test]
+fn what_is_put_here_by_hand_counts_once_it_was_found() {
+    let folder = tempfile::tempdir().unwrap();
+    let (shelf, digest) = (open(folder.path()), Digest::of(b"a use case"));
+    assert_eq!((shelf.size(&digest), shelf.may_hold(&digest)), (None, false));
+    put(&open(folder.path()), b"a use case");
+    assert_eq!((shelf.size(&digest), shelf.may_hold(&digest)), (Some(10), true));
+}
+
+#[test]
 fn a_document_is_read_as_it_came_in() {
     let folder = tempfile::tempdir().unwrap();
     let shelf = open(folder.path());

@@ -148,7 +148,9 @@ impl DocumentExchange {
         let shelf = &self.documents.shelf;
         match request {
             DocumentRequest::Have(digests) => {
-                let has = |digest: &Digest| shelf.size(digest).is_some() && self.may_have(peer, digest);
+                // What nobody has, all nodes ask of all others each second, so the disk is spared that.
+                let is_here = |digest: &Digest| shelf.may_hold(digest) && shelf.size(digest).is_some();
+                let has = |digest: &Digest| is_here(digest) && self.may_have(peer, digest);
                 digests.iter().take(ASKED_MAX).map(|digest| u8::from(has(digest))).collect()
             }
             DocumentRequest::Read { digest, from } if self.may_have(peer, digest) => {
