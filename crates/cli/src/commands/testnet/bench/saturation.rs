@@ -76,6 +76,28 @@ struct Look {
     found_block: bool,
 }
 
+/// What the looks have found so far.
+#[derive(Default)]
+struct Progress {
+    committed: u64,
+    last_block: Duration,
+    /// The longest time without a block. The one in which the measurement begins counts whole.
+    gap: Duration,
+}
+
+impl Progress {
+    fn look(&mut self, after: Duration, committed: u64, is_measured: bool) -> Look {
+        if is_measured {
+            self.gap = self.gap.max(after.saturating_sub(self.last_block));
+        }
+        let found_block = self.committed < committed;
+        if found_block {
+            (self.committed, self.last_block) = (committed, after);
+        }
+        Look { after, committed, found_block }
+    }
+}
+
 /// The connections that send.
 type Pumps = JoinSet<Result<(), ClientError>>;
 
@@ -146,9 +168,7 @@ impl SaturationRun {
         let (planned, mut memory_each_second_mib) = (WARM_UP.saturating_add(self.window), Vec::new());
         let (flow, told, mut pumps) = self.begin(nodes)?;
         let (before, _) = nodes.committed().await?;
-        let mut begun = None;
-        let start = Instant::now();
-        let (mut last, mut gap) = ((0, start), Duration::ZERO);
+        let (start, mut begun, mut progress) = (Instant::now(), None, Progress::default());
         let (begun, gauge) = loop {
             if flow.is_dry() {
                 return Ok(None);
@@ -157,17 +177,12 @@ impl SaturationRun {
                 memory_each_second_mib.push(nodes.memory_mib()?);
             }
             let done = nodes.committed().await?.0.saturating_sub(before);
-            let look = Look { after: start.elapsed(), committed: done, found_block: last.0 < done };
-            gap = gap.max(last.1.elapsed());
-            if look.found_block {
-                last = (done, Instant::now());
-            }
+            let look = progress.look(start.elapsed(), done, begun.is_some());
             if let Some((_, begun)) = begun.take_if(|(since, _)| flow.saturation.ends(*since, &look)) {
                 break begun;
             }
             if begun.is_none() && flow.saturation.begins(&look) {
-                // The gap into which the event falls counts whole, from the block before it.
-                (begun, gap) = (Some((look.after, (nodes.mark().await?, Gauge::start()))), Duration::ZERO);
+                begun = Some((look.after, (nodes.mark().await?, Gauge::start())));
                 event().await?;
             }
             told.send_replace(match flow.saturation.offered {
@@ -186,7 +201,8 @@ impl SaturationRun {
         pumps.shutdown().await;
         let unsent = flow.saturation.records.iter().skip(flow.next.load(Ordering::Relaxed)).cloned().collect();
         let measured = begun.until(&ended, flow.turned_away.load(Ordering::Relaxed));
-        Ok(Some((Saturation { gap_ms: ms(gap), verified_per_core_second, memory_each_second_mib, ..measured }, unsent)))
+        let gap_ms = ms(progress.gap);
+        Ok(Some((Saturation { gap_ms, verified_per_core_second, memory_each_second_mib, ..measured }, unsent)))
     }
 }
 
@@ -275,6 +291,17 @@ mod tests {
         ] {
             let look = Look { after: Duration::from_secs(second), committed, found_block };
             assert_eq!(run(offered).begins(&look), begins, "{offered:?} {look:?}");
+        }
+    }
+
+    #[test]
+    fn a_gap_counts_from_the_block_before_the_measurement_and_before_it_has_ended() {
+        let mut progress = Progress::default();
+        for (second, committed, is_measured, gap) in
+            [(9, 1, false, 0), (10, 1, false, 0), (12, 2, true, 3), (13, 3, true, 3), (17, 3, true, 4)]
+        {
+            progress.look(Duration::from_secs(second), committed, is_measured);
+            assert_eq!(progress.gap.as_secs(), gap, "after {second} s");
         }
     }
 
