@@ -111,7 +111,9 @@ pub struct JournalFile {
     path: PathBuf,
     file: File,
     writer: Writer,
-    /// Whether the file may hold what is not on the disk: written since the last sync, or left in the page cache by
+    /// The frames since the last sync. Nothing depends on them before the next, which writes them at once.
+    held: Option<Write>,
+    /// Whether the journal may hold what is not on the disk: appended since the last sync, or left in the page cache by
     /// an earlier process.
     unsynced: bool,
     /// The same of the guard alone.
@@ -194,6 +196,7 @@ impl JournalFile {
             path: path.to_path_buf(),
             file,
             writer: recovered.writer,
+            held: None,
             unsynced: true,
             unsynced_guard: true,
             noted: recovered.cosigned,
@@ -216,9 +219,14 @@ impl JournalFile {
             }
             written => written,
         };
-        self.write(&write.map_err(|error| unwritten(&self.path, error))?)?;
+        let write = write.map_err(|error| unwritten(&self.path, error))?;
+        self.held = Some(joined(self.held.take(), write));
         self.unsynced = true;
         Ok(())
+    }
+
+    fn write_held(&mut self) -> Result<(), JournalFileError> {
+        self.held.take().map_or(Ok(()), |held| self.write(&held))
     }
 
     /// Makes the file larger, so that the height at hand can go on.
@@ -235,6 +243,7 @@ impl JournalFile {
         if !self.unsynced {
             return Ok(());
         }
+        self.write_held()?;
         self.sync_data()?;
         (self.unsynced, self.unsynced_guard) = (false, false);
         let note = match self.writer.synced() {
@@ -295,6 +304,15 @@ impl JournalFile {
     }
 }
 
+/// The frames that are `held` and the `next` one, as one write.
+fn joined(held: Option<Write>, next: Write) -> Write {
+    // A frame that is not behind them begins a later height, and those of a decided one are of no use.
+    let Some(mut held) = held.filter(|held| held.offset < next.offset) else { return next };
+    held.bytes.resize(next.offset.saturating_sub(held.offset), 0);
+    held.bytes.extend(next.bytes);
+    held
+}
+
 /// Has the system forget the file's pages. What was read or written in large pieces it keeps in large ones, and each
 /// sync of a vote would go through a megabyte of them.
 fn leave_cache(file: &File) {
@@ -337,6 +355,7 @@ fn lost(path: &Path, loss: impl Into<Loss>) -> JournalFileError {
 #[cfg(test)]
 mod tests {
     use ed25519_dalek::SigningKey;
+    use plenary_consensus::Round;
 
     use super::*;
 
@@ -383,6 +402,7 @@ mod tests {
         let entry = Entry::Timeout { round: Default::default(), kind: journal::TimeoutKind::Propose };
         let mut later = JournalFile::open(&path, owner(1), Height::new(8).unwrap()).unwrap().file;
         later.append(Height::new(8).unwrap(), &entry).unwrap();
+        later.sync().unwrap();
         JournalFile::assign(&path, ledger, validator).unwrap();
         assert!(JournalFile::assign(&path, Digest::of(b"other"), validator).is_err());
         assert!(JournalFile::assign(&path, ledger, owner(2).validator).is_err());
@@ -402,14 +422,46 @@ mod tests {
     }
 
     #[test]
+    fn a_sync_keeps_every_entry_of_the_last_height_and_no_other() {
+        const SYNC: u64 = 0;
+        let timeout = |round| Entry::Timeout { round: Round::FIRST.plus(round), kind: journal::TimeoutKind::Propose };
+        //    the heights of the entries, and the places of those that are found
+        for (steps, found) in [
+            ([1, 1, 1, SYNC].as_slice(), [0, 1, 2].as_slice()),
+            (&[1, SYNC, 1, 1, SYNC], &[0, 2, 3]),
+            (&[1, 1, 2, 2, SYNC], &[2, 3]),
+            (&[1, SYNC, 1, 1, 2, 2, 2, 2, 2, SYNC], &[4, 5, 6, 7, 8]),
+            // Nothing is written for an entry that no sync follows.
+            (&[1, SYNC, 1], &[0]),
+        ] {
+            let folder = tempfile::tempdir().unwrap();
+            let (path, mut height) = (folder.path().join("journal"), Height::new(1).unwrap());
+            create(&path).unwrap();
+            let mut journal = JournalFile::open(&path, owner(1), height).unwrap().file;
+            for (place, step) in (0..).zip(steps) {
+                if *step == SYNC {
+                    journal.sync().unwrap();
+                } else {
+                    height = Height::new(*step).unwrap();
+                    journal.append(height, &timeout(place)).unwrap();
+                }
+            }
+            let entries = JournalFile::open(&path, owner(1), height).unwrap().entries;
+            assert_eq!(entries, Vec::from_iter(found.iter().copied().map(timeout)), "{steps:?}");
+        }
+    }
+
+    #[test]
     fn what_an_earlier_process_wrote_is_synced() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("journal");
         let one = Height::new(1).unwrap();
         create(&path).unwrap();
         let entry = Entry::Timeout { round: Default::default(), kind: journal::TimeoutKind::Propose };
-        JournalFile::open(&path, owner(1), one).unwrap().file.append(one, &entry).unwrap();
-        // Killed before its sync.
+        let mut killed = JournalFile::open(&path, owner(1), one).unwrap().file;
+        killed.append(one, &entry).unwrap();
+        // Within its sync.
+        killed.write_held().unwrap();
         JournalFile::open(&path, owner(1), one).unwrap().file.sync().unwrap();
         // From then on the entry may not be missing.
         let file = OpenOptions::new().write(true).open(&path).unwrap();
@@ -445,6 +497,7 @@ mod tests {
             path: path.clone(),
             file,
             writer,
+            held: None,
             unsynced: false,
             unsynced_guard: false,
             noted: None,
@@ -453,6 +506,7 @@ mod tests {
         for _ in 0..5 {
             journal.append(one, &entry).unwrap();
         }
+        journal.sync().unwrap();
         assert_eq!(fs::metadata(&path).unwrap().len(), 2 * FILE_BYTES);
         assert_eq!(JournalFile::open(&path, owner(1), one).unwrap().entries.len(), 5);
     }
