@@ -19,7 +19,7 @@ use crate::{
     node::{
         inclusion,
         mempool::Mempool,
-        verification::{Batch, Verifiers},
+        verification::{Batch, Pace, Verifiers},
     },
     shared::{Shared, stages::Stage, submissions::Settled},
 };
@@ -55,7 +55,7 @@ impl BlockRecords {
         let waiting = Vec::from_iter(block.records.iter().map(|it| if mempool.is_empty() { None } else { find(it) }));
         let others = block.records.iter().zip(&waiting).filter(|(_, found)| found.is_none());
         let others = Batch::of(others.map(|(bytes, _)| bytes.clone()));
-        verifiers.begin(&others);
+        verifiers.begin(&others, Pace::Steady);
         Self { waiting, others }
     }
 

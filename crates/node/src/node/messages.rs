@@ -11,7 +11,13 @@ use thiserror::Error;
 use tokio::time::Instant;
 use tracing::{debug, error};
 
-use super::{Node, message_log, outlines::OutlineMessage, record_gossip::RecordGossip, verification::Batch};
+use super::{
+    Node, message_log,
+    outlines::OutlineMessage,
+    pacing,
+    record_gossip::RecordGossip,
+    verification::{Batch, Pace},
+};
 use crate::{
     checkpoints::cosigning::CosigningError,
     clock,
@@ -134,17 +140,17 @@ impl Node {
 
     /// Hands the replica the proposals whose outlines can be filled in, and asks for those that cannot.
     pub(super) fn fill_in_outlines(&mut self, events: &Events) -> Result<(), NodeError> {
-        for is_last_try in [false, true] {
-            if !self.outlines.is_waiting() {
-                return Ok(());
-            }
-            if is_last_try {
-                self.take_arrivals(0)?;
-            }
+        loop {
             for (author, (proposal, records)) in self.outlines.fill_in(&self.mempool, self.replica.height()) {
                 self.executor.filled_in(proposal.head.block, records);
                 self.hear(author, Message::Proposal(proposal));
             }
+            if !self.outlines.is_waiting() {
+                return Ok(());
+            }
+            // One at a time, lest the vote wait for records that came after those of the block.
+            let Some(oldest) = self.arrivals.pop_front() else { break };
+            self.take_arrival(oldest)?;
         }
         for (peer, want) in self.outlines.take_overdue(clock::now(), events.has_records()) {
             debug!(%peer, "a proposal names records that are not here");
@@ -195,7 +201,9 @@ impl Node {
             }
         }
         let arrival = Arrival { author, id, records: Batch::of_hashed(new), after: view.head().height };
-        if !self.verifiers.begin(&arrival.records) {
+        // With a block's worth waiting, the rate counts, and each change of threads costs some of it.
+        let pace = if self.mempool.len() < pacing::ENOUGH { Pace::Yielding } else { Pace::Steady };
+        if !self.verifiers.begin(&arrival.records, pace) {
             return self.take_arrival(arrival);
         }
         self.arrivals.push_back(arrival);

@@ -36,6 +36,16 @@ const FURTHER_WORKER: usize = 128;
 
 type Verified = Result<VerifiedRecord, RecordError>;
 
+/// How a worker goes through a batch.
+#[derive(Clone, Copy)]
+pub(crate) enum Pace {
+    /// From one file to the next.
+    Steady,
+    /// It offers its core after each file. Whatever its priority, the system lets a thread that runs go on for some
+    /// milliseconds, and a vote would wait so long at each thread that it passes.
+    Yielding,
+}
+
 /// Files, and what they have come to so far.
 pub(crate) struct Batch {
     files: Vec<(UnreadRecord<Bytes>, OnceLock<Verified>)>,
@@ -59,14 +69,18 @@ impl Batch {
 
     /// All records in their order, or what is wrong with the first file that is none.
     pub(crate) fn finish(&self) -> Result<Vec<VerifiedRecord>, RecordError> {
-        self.work();
+        self.work(Pace::Steady);
         // A worker may have lost its core in the middle of a file.
         self.files.iter().map(|(file, verified)| verified.get().cloned().unwrap_or_else(|| verify(file))).collect()
     }
 
-    fn work(&self) {
+    fn work(&self, pace: Pace) {
         while let Some((file, verified)) = self.files.get(self.next.fetch_add(1, Ordering::Relaxed)) {
             verified.get_or_init(|| verify(file));
+            match pace {
+                Pace::Steady => {}
+                Pace::Yielding => thread::yield_now(),
+            }
         }
     }
 }
@@ -78,7 +92,7 @@ fn verify(file: &UnreadRecord<Bytes>) -> Verified {
 /// The workers, which end when the last of these is dropped.
 #[derive(Clone)]
 pub(crate) struct Verifiers {
-    queue: mpsc::SyncSender<Arc<Batch>>,
+    queue: mpsc::SyncSender<(Arc<Batch>, Pace)>,
     workers: usize,
     progress: Arc<Notify>,
 }
@@ -86,16 +100,16 @@ pub(crate) struct Verifiers {
 impl Verifiers {
     pub(crate) fn start(stages: &Stages) -> Result<Self, NodeError> {
         let workers = thread::available_parallelism().map_or(1, NonZero::get).min(WORKERS_MAX);
-        let (queue, waiting) = mpsc::sync_channel::<Arc<Batch>>(QUEUE);
+        let (queue, waiting) = mpsc::sync_channel::<(Arc<Batch>, Pace)>(QUEUE);
         let (waiting, progress) = (Arc::new(Mutex::new(waiting)), Arc::new(Notify::new()));
         for _ in 0..workers {
             let (waiting, progress, stages) = (Arc::clone(&waiting), Arc::clone(&progress), stages.clone());
             let next = move || waiting.lock().unwrap_or_else(PoisonError::into_inner).recv().ok();
             let work = move || {
                 process::give_way();
-                for batch in std::iter::from_fn(next) {
+                for (batch, pace) in std::iter::from_fn(next) {
                     let _stage = stages.enter(Stage::Receive);
-                    batch.work();
+                    batch.work(pace);
                     progress.notify_one();
                 }
             };
@@ -105,10 +119,10 @@ impl Verifiers {
     }
 
     /// Has workers begin with a batch; false if it is too small for that, or they have too much to do.
-    pub(crate) fn begin(&self, batch: &Arc<Batch>) -> bool {
+    pub(crate) fn begin(&self, batch: &Arc<Batch>, pace: Pace) -> bool {
         let files = batch.files.len();
         let wanted = if files < FIRST_WORKER { 0 } else { files.div_ceil(FURTHER_WORKER).min(self.workers) };
-        0 < (0..wanted).filter(|_| self.queue.try_send(Arc::clone(batch)).is_ok()).count()
+        0 < (0..wanted).filter(|_| self.queue.try_send((Arc::clone(batch), pace)).is_ok()).count()
     }
 
     /// Waits until a worker has done its part of a batch.
@@ -135,7 +149,7 @@ mod tests {
         let records: Vec<_> = (0..300).map(|number| record("a", number)).collect();
         let files = || records.iter().map(|record| record.file().bytes().to_vec());
         let (alone, helped, left) = (Batch::of(files()), Batch::of(files()), Batch::of(files()));
-        assert!(!alone.is_done() && verifiers.begin(&helped) && verifiers.begin(&left));
+        assert!(!alone.is_done() && verifiers.begin(&helped, Pace::Steady) && verifiers.begin(&left, Pace::Yielding));
         assert_eq!((alone.finish().as_ref(), helped.finish().as_ref()), (Ok(&records), Ok(&records)));
         while !left.is_done() {
             verifiers.progress().await;
@@ -167,7 +181,7 @@ mod tests {
     async fn workers_give_way_and_the_loop_does_not() {
         let own = getpriority_process(None).unwrap();
         let verifiers = Verifiers::start(&Stages::default()).unwrap();
-        assert!(verifiers.begin(&Batch::of([b"no record".as_slice(); FIRST_WORKER])));
+        assert!(verifiers.begin(&Batch::of([b"no record".as_slice(); FIRST_WORKER]), Pace::Steady));
         verifiers.progress().await;
         let niceness = |thread: DirEntry| {
             fs::read_to_string(thread.path().join("comm")).ok().filter(|name| name == "verify\n")?;
