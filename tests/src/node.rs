@@ -624,7 +624,8 @@ impl View for Node {
 
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError> {
         let Profile { held, missing, .. } = self.profile;
-        self.read(|inner| Some(DocumentCounts { held, missing, erased: inner.erased.len().try_into().unwrap() }))
+        let erased = self.read(|inner| inner.erased.len().try_into().unwrap())?;
+        Ok(Some(DocumentCounts { held, missing, erased, elsewhere: 0 }))
     }
 
     fn is_overloaded(&self) -> bool {

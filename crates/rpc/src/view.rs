@@ -333,10 +333,19 @@ pub struct DocumentView {
 pub struct DocumentCounts {
     /// Those that are here.
     pub held: u64,
-    /// Those that are not.
+    /// Those that should be here, and are not.
     pub missing: u64,
     /// Those that were erased by a record.
     pub erased: u64,
+    /// Lists with names that other validators keep.
+    pub elsewhere: u64,
+}
+
+impl DocumentCounts {
+    /// All of them, which is the same on every node.
+    pub const fn named(&self) -> u64 {
+        self.held.saturating_add(self.missing).saturating_add(self.erased).saturating_add(self.elsewhere)
+    }
 }
 
 /// What became of a record that was sent in.

@@ -120,9 +120,10 @@ async fn a_list_with_names_is_kept_by_the_secretariat_alone() {
     network.until("the secretariat's node has the list", async || holds(&network, "tsb", LIST)).await;
     says(&network, "2017-06-02", "printf 'synthetic terms of reference' > t.txt; plenary document put t.txt", &[]);
     for node in ["operator-a", "university-c"] {
-        let counts =
-            async || network.client(node).status().await.unwrap().documents.map(|it| (it.held.0, it.missing.0));
-        network.until("the terms are here, and nothing is missed", async || counts().await == Some((1, 0))).await;
+        let counts = async || network.client(node).status().await.unwrap().documents;
+        let is_whole = async || counts().await.is_some_and(|it| (it.held.0, it.missing.0) == (1, 0));
+        network.until("the terms are here, and nothing is missed", is_whole).await;
+        assert_eq!(counts().await.unwrap().named.0, 2);
         assert!(!holds(&network, node, LIST));
     }
 }

@@ -242,7 +242,7 @@ impl DocumentMaintenance {
                 Availability::Held => &mut self.sweep.counts.held,
                 Availability::Missing => &mut self.sweep.counts.missing,
                 Availability::Erased => &mut self.sweep.counts.erased,
-                Availability::Elsewhere => continue,
+                Availability::Elsewhere => &mut self.sweep.counts.elsewhere,
             };
             *count = count.saturating_add(1);
         }
@@ -250,8 +250,7 @@ impl DocumentMaintenance {
             Some(next) => self.sweep.from = next,
             None => {
                 let Sweep { counts, usage, .. } = std::mem::take(&mut self.sweep);
-                let named = counts.held.saturating_add(counts.missing).saturating_add(counts.erased);
-                let rest = named.saturating_mul(REST_OF_ONE_MS).clamp(REST_MS.0, REST_MS.1);
+                let rest = counts.named().saturating_mul(REST_OF_ONE_MS).clamp(REST_MS.0, REST_MS.1);
                 self.sweep.rests_until = now.plus_ms(rest);
                 self.documents.set_counts(counts, usage);
                 self.forget_unnamed(view)?;

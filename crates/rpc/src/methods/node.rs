@@ -77,11 +77,11 @@ pub struct NodeStatus {
 /// How many documents the ledger names, and how they fare on the node.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct DocumentCounts {
-    /// All of them.
+    /// All of them, also lists with names that other validators keep.
     pub named: Number,
     /// Those that the node holds.
     pub held: Number,
-    /// Those that it does not hold.
+    /// Those that it should hold, and does not.
     pub missing: Number,
     /// Those that the ledger has erased.
     pub erased: Number,
@@ -210,9 +210,9 @@ fn status(view: &dyn View, _: &Arguments) -> Result<NodeStatus, Fault> {
     })
 }
 
-fn documents(view::DocumentCounts { held, missing, erased }: view::DocumentCounts) -> DocumentCounts {
-    let named = held.saturating_add(missing).saturating_add(erased);
-    DocumentCounts { named: Number(named), held: Number(held), missing: Number(missing), erased: Number(erased) }
+fn documents(counts: view::DocumentCounts) -> DocumentCounts {
+    let [named, held, missing, erased] = [counts.named(), counts.held, counts.missing, counts.erased].map(Number);
+    DocumentCounts { named, held, missing, erased }
 }
 
 /// Whether the node is of use, check by check.

@@ -120,8 +120,12 @@ fn describe(status: &NodeStatus, health: &Health, validators: &Validators) -> St
 }
 
 /// How many documents the ledger names, and how many of them the node holds.
-pub fn describe_documents(DocumentCounts { named, held, missing, erased }: &DocumentCounts) -> String {
-    format!("{named} named by the ledger; here {held} are held, {missing} missing and {erased} erased")
+fn describe_documents(DocumentCounts { named, held, missing, erased }: &DocumentCounts) -> String {
+    let here = format!("{named} named by the ledger; here {held} are held, {missing} missing and {erased} erased");
+    match [held, missing, erased].iter().fold(named.0, |rest, count| rest.saturating_sub(count.0)) {
+        0 => here,
+        lists => format!("{here}; of the lists with names, other validators keep {lists}"),
+    }
 }
 
 fn sentence(status: &NodeStatus, validators: &[Validator]) -> String {
@@ -238,6 +242,13 @@ mod tests {
             }),
             version: "0.1.0".into(),
         }
+    }
+
+    #[test]
+    fn the_documents_add_up() {
+        let [named, held, missing, erased] = [12, 6, 2, 1].map(Number);
+        let told = describe_documents(&DocumentCounts { named, held, missing, erased });
+        assert!(told.ends_with("2 missing and 1 erased; of the lists with names, other validators keep 3"), "{told}");
     }
 
     #[test]
