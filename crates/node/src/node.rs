@@ -360,7 +360,7 @@ impl Node {
         }
         self.note_waiting();
         self.pacing.committed(block.records.len(), clock::now());
-        self.shared.status.update(|status| (status.committed, status.waiting_since) = (Some(clock::now()), None));
+        self.shared.status.update(|status| status.waiting_since = None);
         self.sync.committed(height);
         self.follow_schedule(&delta)?;
         if !shares_sync {

@@ -137,7 +137,7 @@ impl View for NodeView {
             let is_own = self.shared.is_own(seat);
             let own = PeerStatus {
                 height: Some(self.shared.store.head().height),
-                at: status.committed,
+                at: Some(clock::now()),
                 ..PeerStatus::default()
             };
             let seen = if is_own { own } else { seen };

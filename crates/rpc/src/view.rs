@@ -156,7 +156,7 @@ pub struct ValidatorView {
     pub reach: Reach,
     /// The last height for which a message of its was seen.
     pub last_height: Option<Height>,
-    /// When that was, by this node's clock.
+    /// When it was last heard from, by this node's clock.
     pub last_seen: Option<Moment>,
     /// The version that it says it runs.
     pub version: Option<String>,

@@ -23,7 +23,7 @@ pub(crate) struct PeerStatus {
     pub(crate) since: Option<Moment>,
     /// The last height that it has decided, by its own words.
     pub(crate) height: Option<Height>,
-    /// When its last message came.
+    /// When its last message or heartbeat came.
     pub(crate) at: Option<Moment>,
     /// When its last vote came.
     pub(crate) voted: Option<Moment>,
@@ -143,8 +143,6 @@ pub(crate) struct Status {
     pub(crate) disk_full: Option<(u64, Moment)>,
     /// The witnesses that do not cosign, why, and since when.
     pub(crate) witnesses: BTreeMap<String, (String, Moment)>,
-    /// When the last block was committed, by this machine's clock.
-    pub(crate) committed: Option<Moment>,
     /// When this node voted last.
     pub(crate) voted: Option<Moment>,
 }
@@ -218,7 +216,7 @@ impl StatusCell {
         self.update(|status| {
             let (peer, came) = (status.peer(peer), Instant::now());
             if let Some(heartbeat) = statement.as_ref().and_then(|statement| statement.heartbeat) {
-                peer.heartbeat = Some((came, heartbeat.votes));
+                (peer.heartbeat, peer.at) = (Some((came, heartbeat.votes)), Some(now));
                 peer.read_clock(ClockReading { said: heartbeat.clock.0, at: now, came });
             }
             // The statement that opens a connection has no heartbeat, and may come after the first that has one.
@@ -310,6 +308,15 @@ mod tests {
             cell.stated(crate::testing::peer(seed), Statement::decode(said.as_bytes()), now);
         }
         assert_eq!([2, 3].map(|count| cell.get().stated_by(count)), [8, 0].map(Height::new));
+    }
+
+    #[test]
+    fn a_node_is_heard_from_while_the_ledger_is_idle() {
+        let (cell, peer, now) = (StatusCell::default(), crate::testing::peer(1), crate::testing::NOW);
+        cell.heard_from(peer, None, now.minus_ms(60_000));
+        let said = format!(r#"{{"program":"1","editions":[],"heartbeat":{{"votes":true,"clock":"{now}"}}}}"#);
+        cell.stated(peer, Statement::decode(said.as_bytes()), now.plus_ms(5));
+        assert_eq!(cell.get().peers[&peer].at, Some(now.plus_ms(5)));
     }
 
     /// One that says nothing after it has connected again is older than editions of the rules.

@@ -59,7 +59,7 @@ pub struct Validator {
     /// The last height for which a message of its was seen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_height: Option<Number>,
-    /// When that was, by this node's clock.
+    /// When it was last heard from, by this node's clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_seen: Option<Time>,
     /// Blocks between that height and this node's head.
