@@ -16,6 +16,7 @@ mod liar;
 #[path = "../hostile/network.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]
 mod network;
+mod outlines;
 mod seat;
 mod slow_lines;
 
