@@ -283,7 +283,7 @@ impl Signature {
     /// Whether the signature is right for `message` in `namespace`.
     pub fn verify(&self, message: &[u8], namespace: &'static str) -> Result<(), SignatureError> {
         let invalid = || SignatureError::Invalid(self.key.clone());
-        let signed = SshSig::signed_data(namespace, HashAlg::Sha512, message).map_err(|_| invalid())?;
+        let signed = plain::signed_data(namespace, message).ok_or_else(invalid)?;
         let holds = match &self.scheme {
             Scheme::Ed25519(signature) => signature.holds(self.key.application(), signed),
             Scheme::Passkey(signature) => signature.holds(&signed),
@@ -372,6 +372,17 @@ mod tests {
                         assert_eq!(Ok(short), Signature::parse_ed25519(&text, namespace), "{text}");
                     }
                 }
+            }
+        }
+    }
+
+    #[test]
+    fn what_is_verified_is_what_the_library_would_have_signed() {
+        let bytes = Vec::from_iter(0..=u8::MAX);
+        for namespace in ["", NAMESPACE, "plenary-read"] {
+            for message in (0..=bytes.len()).map(|length| &bytes[..length]) {
+                let signed = SshSig::signed_data(namespace, HashAlg::Sha512, message).ok();
+                assert_eq!(plain::signed_data(namespace, message), signed, "{namespace:?}, {} bytes", message.len());
             }
         }
     }
