@@ -43,7 +43,7 @@ impl Digest {
         Self(hasher.finish())
     }
 
-    /// The digest of each message behind `prefix`. Many are hashed side by side, in a fraction of the time.
+    /// The digest of each message behind `prefix`. Many are hashed side by side, where that is faster.
     pub(crate) fn of_each<'a>(prefix: &[u8], messages: impl IntoIterator<Item = &'a [u8]>) -> Vec<Self> {
         let messages = Vec::from_iter(messages);
         #[cfg(feature = "lanes")]
