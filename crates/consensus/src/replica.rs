@@ -214,6 +214,11 @@ impl Replica {
         self.state.certified.as_ref().is_some_and(|(_, certificate)| certificate.block == block)
     }
 
+    /// A block that was proposed at this height, in any round, unless it was refused.
+    pub fn proposed_block(&self, block: BlockId) -> Option<Arc<Block>> {
+        self.state.candidates.block(&block).cloned()
+    }
+
     /// Whether this replica takes part in deciding the height, and if not, why.
     pub fn participation(&self) -> Participation {
         match &self.phase {

@@ -118,7 +118,12 @@ impl Node {
 
     fn on_agreement(&mut self, author: PeerName, bytes: &[u8], id: &MessageId) -> Result<(), InvalidMessage> {
         match OutlineMessage::decode(bytes).filter(|_| id.is_direct()).transpose()? {
-            Some(OutlineMessage::Outline(outline)) => self.outlines.add(author, outline),
+            Some(OutlineMessage::Outline(outline)) => {
+                match outline.of_known_block(|id| self.replica.proposed_block(id)) {
+                    Some(proposal) => self.hear(author, Message::Proposal(proposal)),
+                    None => self.outlines.add(author, outline),
+                }
+            }
             Some(OutlineMessage::Want(block)) => {
                 if let Some(proposal) = self.outlines.whole_for(author, block) {
                     self.send_over_link(Some(author), wire::encode(&Message::Proposal(proposal)));

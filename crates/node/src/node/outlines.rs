@@ -2,7 +2,8 @@
 //!
 //! An id does not cover signatures. The header does, by the SHA-256 of each whole file, so an outline becomes a
 //! proposal only of the very bytes that were proposed; the replica never hears of one that lacks any. Who cannot fill
-//! an outline in asks its sender for the whole, and a proposal that is repeated goes whole to everybody.
+//! an outline in asks its sender for the whole, and a proposal that is repeated in its round goes whole to
+//! everybody.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -90,9 +91,12 @@ enum Wait {
 
 impl Outlines {
     /// The outline to send for a proposal, unless it should go whole.
+    ///
+    /// A block of an earlier round has one too: validators that are locked on it vote for no other, and on a slow line
+    /// all of it may never reach a quorum within a round.
     pub(crate) fn of(&mut self, proposal: &Proposal) -> Option<OutlineMessage> {
         let Proposal { head, block } = proposal;
-        let is_repeated = head.valid_round.is_some() || self.own.as_ref().is_some_and(|(own, _)| own.head == *head);
+        let is_repeated = self.own.as_ref().is_some_and(|(own, _)| own.head == *head);
         if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX {
             return None;
         }
@@ -172,6 +176,11 @@ impl Waiting {
 }
 
 impl Outline {
+    /// The proposal, if its block is `known` from an earlier round. After a start, its records wait nowhere.
+    pub(crate) fn of_known_block(&self, known: impl FnOnce(BlockId) -> Option<Arc<Block>>) -> Option<Proposal> {
+        Some(Proposal { head: self.head.clone(), block: known(self.head.block)? }).filter(Proposal::is_coherent)
+    }
+
     /// The proposal, if the files that wait here under these ids are the ones that the header names.
     fn filled_in(&self, mempool: &Mempool) -> Option<FilledIn> {
         let found: Vec<_> = self.records.iter().map(|id| mempool.get(id).cloned()).collect::<Option<_>>()?;
@@ -190,6 +199,7 @@ impl Outline {
 #[cfg(test)]
 mod tests {
     use ed25519_dalek::SigningKey;
+    use plenary_consensus::Round;
 
     use super::*;
     use crate::testing::{HEIGHT, NOW, peer, proposal, record};
@@ -298,5 +308,24 @@ mod tests {
         assert_eq!(outlines.whole_for(peer(1), BlockId::from_digest(Digest::ZERO)), None);
         let answers = [1, 1, 2].map(|seed| outlines.whole_for(peer(seed), large.head.block).is_some());
         assert_eq!(answers, [true, false, true]);
+    }
+
+    #[test]
+    fn a_block_that_is_proposed_again_in_a_later_round_goes_in_outline() {
+        let (mut outlines, records) = (Outlines::default(), records(12));
+        let (first, mut again) = (proposal(&records), proposal(&records));
+        (again.head.round, again.head.valid_round) = (first.head.round.plus(4), Some(Round::FIRST));
+        assert!(outlines.of(&first).is_some() && outlines.of(&again).is_some());
+        assert_eq!(outlines.whole_for(peer(1), again.head.block).as_ref(), Some(&again));
+        assert_eq!(having(&again).fill_in(&waiting(&records), HEIGHT), [(peer(1), (again, records))]);
+    }
+
+    #[test]
+    fn the_outline_of_a_known_block_needs_no_waiting_records() {
+        let (known, other) = (proposal(&records(12)), proposal(&records(11)));
+        let Some(OutlineMessage::Outline(outline)) = Outlines::default().of(&known) else { panic!("no outline") };
+        let among = |it: &Proposal| outline.of_known_block(|id| (id == it.head.block).then(|| Arc::clone(&it.block)));
+        assert_eq!([among(&known), among(&other)], [Some(known), None]);
+        assert_eq!(outline.of_known_block(|_| Some(other.block)), None);
     }
 }
