@@ -17,6 +17,7 @@ mod outlines;
 mod pacing;
 mod portions;
 mod record_gossip;
+mod record_notes;
 pub(crate) mod rejoining;
 mod repeats;
 mod sync;
@@ -51,6 +52,7 @@ use self::{
     outlines::Outlines,
     pacing::Pacing,
     record_gossip::RecordGossip,
+    record_notes::NoteQuota,
     rejoining::Rejoining,
     repeats::Repeats,
     sync::BlockSync,
@@ -120,6 +122,7 @@ pub(crate) struct Node {
     executor: BlockExecutor,
     mempool: Mempool,
     gossip: RecordGossip,
+    notes: NoteQuota,
     repeats: Repeats,
     verifiers: Verifiers,
     /// Messages whose records are being verified, the oldest first.
@@ -149,6 +152,7 @@ impl Node {
             rejoining,
             mempool: Mempool::default(),
             gossip: RecordGossip::new(net.clone()),
+            notes: NoteQuota::default(),
             repeats: Repeats::default(),
             verifiers,
             arrivals: VecDeque::new(),
@@ -441,15 +445,18 @@ impl Node {
         }
         self.shared.note_agreement();
         self.peers.send_heartbeat(None);
+        self.notes.renew();
         self.remind();
         self.sync.aim_at_others();
         Ok(())
     }
 
-    /// Sends waiting records once more that the others may not have.
+    /// Reminds the others of waiting records that they may not have.
     fn remind(&mut self) {
         let (now, peers) = ((self.replica.height(), clock::now()), self.other_validators());
-        self.gossip.remind(&self.repeats.take_reminder(&self.mempool, now, peers));
+        // The link of a newcomer may have yet to open.
+        let by_id = self.net.is_linked() && !self.repeats.has_newcomer();
+        self.gossip.remind(&self.repeats.take_reminder(&self.mempool, now, peers), by_id);
     }
 
     fn other_validators(&self) -> usize {

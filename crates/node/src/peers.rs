@@ -6,10 +6,10 @@ use std::{
     sync::Arc,
 };
 
-use plenary_core::{Moment, ValidatorKey};
+use plenary_core::{CodecError, Moment, ValidatorKey};
 use plenary_net::{Handle, Misbehaviour, PeerName, Topic};
 use plenary_procedure::values::Text;
-use tracing::{debug, warn};
+use tracing::{debug, error, warn};
 
 use crate::{
     clock,
@@ -104,6 +104,23 @@ impl Peers {
 pub(crate) fn publish(net: &Handle, topic: Topic, bytes: Vec<u8>) {
     if let Err(error) = net.publish(topic, bytes) {
         debug!(topic = topic.name(), %error, "a message was not sent");
+    }
+}
+
+/// The same for one that may have had no encoding.
+pub(crate) fn publish_encoded(net: &Handle, topic: Topic, encoded: Result<Vec<u8>, CodecError>) {
+    match encoded {
+        Ok(bytes) => publish(net, topic, bytes),
+        Err(error) => error!(topic = topic.name(), %error, "a message cannot be encoded"),
+    }
+}
+
+/// Sends what older programs cannot read to one node, or to all that have a link.
+pub(crate) fn send_over_link(net: &Handle, to: Option<PeerName>, topic: Topic, encoded: Result<Vec<u8>, CodecError>) {
+    match encoded.map(|bytes| net.send(to, topic, bytes)) {
+        Ok(Ok(())) => {}
+        Ok(Err(error)) => debug!(topic = topic.name(), %error, "a message was not sent"),
+        Err(error) => error!(topic = topic.name(), %error, "a message cannot be encoded"),
     }
 }
 

@@ -17,6 +17,7 @@ mod liar;
 #[expect(dead_code, reason = "a part of it is shared")]
 mod network;
 mod outlines;
+mod reminders;
 mod seat;
 mod slow_lines;
 

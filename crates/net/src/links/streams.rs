@@ -44,6 +44,14 @@ impl Lane {
             Self::Neighbours => "neighbours",
         }
     }
+
+    /// Nodes that would not understand each other on a lane do not open it, and gossip.
+    const fn version(self) -> u8 {
+        match self {
+            Self::Messages(Topic::Records) => 2,
+            Self::Messages(Topic::Agreement | Topic::Cosignatures) | Self::Neighbours => 1,
+        }
+    }
 }
 
 /// Who writes to a stream; the other one reads.
@@ -115,7 +123,7 @@ pub(crate) struct Behaviour {
 impl Behaviour {
     pub(crate) fn new(ledger: Digest) -> Result<Self, Error> {
         let protocol = |lane: Lane| {
-            let name = format!("/plenary/{}/link/{}/1", ledger.to_hex(), lane.name());
+            let name = format!("/plenary/{}/link/{}/{}", ledger.to_hex(), lane.name(), lane.version());
             StreamProtocol::try_from_owned(name).map(|name| Protocol(lane, name)).map_err(|_| Error::Settings)
         };
         let protocols = Protocols(Lane::ALL.into_iter().map(protocol).collect::<Result<_, _>>()?);

@@ -4,25 +4,29 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
-use plenary_core::{Block, CodecError, Height, RecordError, UnreadRecord, VerifiedRecord};
+use plenary_core::{Block, CodecError, Digest, Height, RecordError, UnreadRecord, VerifiedRecord};
 use plenary_net::{Events, MessageId, PeerName, Topic};
 use plenary_procedure::execute::Base as _;
+use plenary_store::View;
 use thiserror::Error;
 use tokio::time::Instant;
-use tracing::{debug, error};
+use tracing::debug;
 
 use super::{
-    Node, message_log,
-    outlines::OutlineMessage,
+    Node,
+    mempool::Mempool,
+    message_log,
+    outlines::{OutlineMessage, Reply},
     pacing,
     record_gossip::RecordGossip,
+    record_notes::RecordNote,
     verification::{Batch, Pace},
 };
 use crate::{
     checkpoints::cosigning::CosigningError,
     clock,
     error::NodeError,
-    peers::publish,
+    peers::{publish_encoded, send_over_link},
     shared::{stages::Stage, status::ClockReading},
 };
 
@@ -63,25 +67,16 @@ impl Node {
             if !self.repeats.take_proposal(proposal, now, peers) {
                 return;
             }
-            if self.net.is_linked()
-                && let Some(outline) = self.outlines.of(proposal)
-            {
+            let is_linked = self.net.is_linked();
+            if let Some(outline) = self.outlines.of(proposal, is_linked) {
                 self.gossip.flush(now);
-                return self.send_over_link(None, outline.encode());
+                send_over_link(&self.net, None, Topic::Agreement, outline.encode());
+                if is_linked {
+                    return;
+                }
             }
         }
-        match wire::encode(message) {
-            Ok(bytes) => publish(&self.net, Topic::Agreement, bytes),
-            Err(error) => error!(%error, "a message cannot be encoded"),
-        }
-    }
-
-    fn send_over_link(&self, to: Option<PeerName>, encoded: Result<Vec<u8>, CodecError>) {
-        match encoded.map(|bytes| self.net.send(to, Topic::Agreement, bytes)) {
-            Ok(Ok(())) => {}
-            Ok(Err(error)) => debug!(%error, "a message was not sent"),
-            Err(error) => error!(%error, "a message cannot be encoded"),
-        }
+        publish_encoded(&self.net, Topic::Agreement, wire::encode(message));
     }
 
     pub(super) fn on_message(
@@ -93,9 +88,13 @@ impl Node {
         let valid = match topic {
             Topic::Agreement => self.on_agreement(author, bytes, &id),
             Topic::Cosignatures => self.checkpoints.receive(author, bytes)?.map_err(InvalidMessage::from),
-            Topic::Records => match RecordGossip::decode(bytes) {
-                Ok(files) => return self.on_records(author, files, id),
-                Err(error) => Err(error.into()),
+            Topic::Records => match RecordNote::decode(bytes).filter(|_| id.is_direct()) {
+                Some(Ok(note)) => return self.on_note(author, &note),
+                Some(Err(error)) => Err(error.into()),
+                None => match RecordGossip::decode(bytes) {
+                    Ok(files) => return self.on_records(author, files, id),
+                    Err(error) => Err(error.into()),
+                },
             },
         };
         self.judge_message((topic, author), id, valid);
@@ -124,11 +123,14 @@ impl Node {
                     None => self.outlines.add(author, outline),
                 }
             }
-            Some(OutlineMessage::Want(block)) => {
-                if let Some(proposal) = self.outlines.whole_for(author, block) {
-                    self.send_over_link(Some(author), wire::encode(&Message::Proposal(proposal)));
+            Some(OutlineMessage::Want(block)) => match self.outlines.reply_to(author, block) {
+                Some(Reply::AllSent) => self.gossip.note(Some(author), &RecordNote::AllSent(block)),
+                Some(Reply::Whole(proposal)) => {
+                    let whole = wire::encode(&Message::Proposal(proposal));
+                    send_over_link(&self.net, Some(author), Topic::Agreement, whole);
                 }
-            }
+                None => {}
+            },
             None => {
                 let message = wire::decode(bytes)?;
                 if matches!(message, Message::Vote(_)) && !id.is_direct() {
@@ -159,7 +161,7 @@ impl Node {
         }
         for (peer, want) in self.outlines.take_overdue(clock::now(), events.has_records()) {
             debug!(%peer, "a proposal names records that are not here");
-            self.send_over_link(Some(peer), want.encode());
+            send_over_link(&self.net, Some(peer), Topic::Agreement, want.encode());
         }
         Ok(())
     }
@@ -191,6 +193,40 @@ impl Node {
         self.shared.store.head().time.plus_ms(1) < block.header.time
     }
 
+    fn on_note(&mut self, author: PeerName, note: &RecordNote) -> Result<(), NodeError> {
+        if !self.notes.takes(author, note) {
+            return Ok(());
+        }
+        match note {
+            RecordNote::Waiting(ids) => {
+                let mut lacking = self.lacking(author, ids)?;
+                // Those that came just before the note are still being verified.
+                if !lacking.is_empty() && !self.arrivals.is_empty() {
+                    self.take_arrivals(0)?;
+                    lacking = self.lacking(author, &lacking)?;
+                }
+                if !lacking.is_empty() {
+                    self.gossip.note(Some(author), &RecordNote::Lacking(lacking));
+                }
+            }
+            RecordNote::Lacking(ids) => self.gossip.supply(author, ids.iter().filter_map(|id| self.mempool.get(id))),
+            RecordNote::AllSent(block) => self.outlines.all_sent(author, *block),
+        }
+        Ok(())
+    }
+
+    /// Those of the records that wait at `author` that are wanted here.
+    fn lacking(&mut self, author: PeerName, ids: &[Digest]) -> Result<Vec<Digest>, NodeError> {
+        let view = self.shared.store.view()?;
+        let mut lacking = Vec::new();
+        for id in ids {
+            if is_wanted(&mut self.mempool, &view, id, author)? {
+                lacking.push(*id);
+            }
+        }
+        Ok(lacking)
+    }
+
     /// Has the records of a message verified that are new here.
     fn on_records(&mut self, author: PeerName, files: Vec<Bytes>, id: MessageId) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Receive);
@@ -198,10 +234,7 @@ impl Node {
         let view = shared.store.view()?;
         let mut new = Vec::with_capacity(files.len());
         for file in UnreadRecord::all(files) {
-            let record = file.id();
-            // A full mempool is no fault of the sender's; the record waits elsewhere.
-            let is_wanted = !self.mempool.sent_by(&record, author) && self.mempool.has_room_for_any();
-            if is_wanted && view.record_index(&record)?.is_none() {
+            if is_wanted(&mut self.mempool, &view, &file.id(), author)? {
                 new.push(file);
             }
         }
@@ -258,4 +291,10 @@ impl Node {
         self.note_waiting();
         Ok(())
     }
+}
+
+/// Takes note that `author` has a record; whether it is new here, and there is room for it.
+fn is_wanted(mempool: &mut Mempool, view: &View<'_>, id: &Digest, author: PeerName) -> Result<bool, NodeError> {
+    // A full mempool is no fault of the sender's; the record waits elsewhere.
+    Ok(!mempool.sent_by(id, author) && mempool.has_room_for_any() && view.record_index(id)?.is_none())
 }

@@ -2,8 +2,8 @@
 //!
 //! An id does not cover signatures. The header does, by the SHA-256 of each whole file, so an outline becomes a
 //! proposal only of the very bytes that were proposed; the replica never hears of one that lacks any. Who cannot fill
-//! an outline in asks its sender for the whole, and a proposal that is repeated in its round goes whole to
-//! everybody.
+//! an outline in asks its sender, and gets the whole if it still asks once it has all that the sender had sent before.
+//! A proposal that is repeated in its round goes whole to everybody.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -64,13 +64,28 @@ impl OutlineMessage {
 /// A whole proposal, and its records as they were verified.
 pub(crate) type FilledIn = (Proposal, Vec<VerifiedRecord>);
 
+/// What a peer gets that wants the whole proposal.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Reply {
+    /// A note behind the records that are on their way to it, which may be the very ones that it misses.
+    AllSent,
+    Whole(Proposal),
+}
+
 /// This node's last proposal, and the outlines of others that wait for their records.
 #[derive(Default)]
 pub(crate) struct Outlines {
-    /// With the peers that were sent all of it.
-    own: Option<(Proposal, BTreeSet<PeerName>)>,
+    own: Option<Own>,
     /// The last one of each peer.
     waiting: BTreeMap<PeerName, Waiting>,
+}
+
+struct Own {
+    proposal: Proposal,
+    /// The peers that were told that all is sent.
+    told: BTreeSet<PeerName>,
+    /// Those that were sent the whole.
+    served: BTreeSet<PeerName>,
 }
 
 struct Waiting {
@@ -87,28 +102,43 @@ enum Wait {
     Since(Moment),
     /// The whole was asked for; the few missing records may still be here before it.
     Asked,
+    /// The sender has said that no more of its records are to come.
+    InVain,
 }
 
 impl Outlines {
-    /// The outline to send for a proposal, unless it should go whole.
+    /// The outline to send for a proposal, if one is of use.
     ///
-    /// A block of an earlier round has one too: validators that are locked on it vote for no other, and on a slow line
-    /// all of it may never reach a quorum within a round.
-    pub(crate) fn of(&mut self, proposal: &Proposal) -> Option<OutlineMessage> {
+    /// Validators that are locked on a block of an earlier round vote for no other, and on a slow line all of it may
+    /// never reach a quorum within a round. So that one has an outline even if links do not `reach_all`, and it has to
+    /// be gossiped besides.
+    pub(crate) fn of(&mut self, proposal: &Proposal, reach_all: bool) -> Option<OutlineMessage> {
         let Proposal { head, block } = proposal;
-        let is_repeated = self.own.as_ref().is_some_and(|(own, _)| own.head == *head);
-        if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX {
+        let is_repeated = self.own.as_ref().is_some_and(|own| own.proposal.head == *head);
+        if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX || (!reach_all && head.valid_round.is_none()) {
             return None;
         }
-        self.own = Some((proposal.clone(), BTreeSet::new()));
+        self.own = Some(Own { proposal: proposal.clone(), told: BTreeSet::new(), served: BTreeSet::new() });
         let records = ids_of(&block.records);
         Some(OutlineMessage::Outline(Box::new(Outline { head: head.clone(), header: block.header.clone(), records })))
     }
 
-    /// The proposal that `peer` wants; each gets it once.
-    pub(crate) fn whole_for(&mut self, peer: PeerName, block: BlockId) -> Option<Proposal> {
-        let (own, served) = self.own.as_mut().filter(|(own, _)| own.head.block == block)?;
-        served.insert(peer).then(|| own.clone())
+    /// What `peer` gets for wanting a block: each reply once.
+    ///
+    /// A height can depend on a block of an earlier round, so that one waits behind no records.
+    pub(crate) fn reply_to(&mut self, peer: PeerName, block: BlockId) -> Option<Reply> {
+        let own = self.own.as_mut().filter(|own| own.proposal.head.block == block)?;
+        if own.proposal.head.valid_round.is_none() && own.told.insert(peer) {
+            return Some(Reply::AllSent);
+        }
+        own.served.insert(peer).then(|| Reply::Whole(own.proposal.clone()))
+    }
+
+    /// Has `peer` asked again for a block, unless the records that it has sent make it whole.
+    pub(crate) fn all_sent(&mut self, peer: PeerName, block: BlockId) {
+        if let Some(waiting) = self.waiting.get_mut(&peer).filter(|waiting| waiting.outline.head.block == block) {
+            waiting.wait = Wait::InVain;
+        }
     }
 
     pub(crate) fn add(&mut self, peer: PeerName, outline: Box<Outline>) {
@@ -141,7 +171,7 @@ impl Outlines {
     pub(crate) fn due(&self) -> Option<Moment> {
         let due = |waiting: &Waiting| match waiting.wait {
             Wait::Since(since) => Some(since.plus_ms(PATIENCE_MS)),
-            Wait::NotBegun | Wait::Asked => None,
+            Wait::NotBegun | Wait::Asked | Wait::InVain => None,
         };
         self.waiting.values().filter_map(due).min()
     }
@@ -154,11 +184,12 @@ impl Outlines {
             match waiting.wait {
                 Wait::NotBegun => waiting.wait = Wait::Since(now),
                 // The clock may have been set back.
-                Wait::Since(since) if now < since || since.plus_ms(patience) <= now => {
+                Wait::Since(since) if (since..since.plus_ms(patience)).contains(&now) => {}
+                Wait::Since(_) | Wait::InVain => {
                     waiting.wait = Wait::Asked;
                     questions.push((*peer, OutlineMessage::Want(waiting.outline.head.block)));
                 }
-                Wait::Since(_) | Wait::Asked => {}
+                Wait::Asked => {}
             }
         }
         questions
@@ -206,7 +237,7 @@ mod tests {
 
     /// A node that has got the outline of `proposal` from the first peer.
     fn having(proposal: &Proposal) -> Outlines {
-        let bytes = Outlines::default().of(proposal).unwrap().encode().unwrap();
+        let bytes = Outlines::default().of(proposal, true).unwrap().encode().unwrap();
         let Some(Ok(OutlineMessage::Outline(outline))) = OutlineMessage::decode(&bytes) else { panic!("no outline") };
         let mut outlines = Outlines::default();
         outlines.add(peer(1), outline);
@@ -265,6 +296,23 @@ mod tests {
     }
 
     #[test]
+    fn who_still_misses_records_once_the_sender_has_sent_all_asks_again() {
+        let records = records(12);
+        let (asked, other) = (proposal(&records).head.block, proposal(&records[1..]).head.block);
+        //   who has sent all, for which block, the records that are here, questions
+        for (sender, block, here, questions) in
+            [(1, asked, 11, 1), (1, asked, 12, 0), (2, asked, 11, 0), (1, other, 11, 0)]
+        {
+            let mut outlines = having(&proposal(&records));
+            let later = NOW.plus_ms(PATIENCE_MS);
+            assert_eq!([NOW, later].map(|now| outlines.take_overdue(now, false).len()), [0, 1]);
+            outlines.all_sent(peer(sender), block);
+            outlines.fill_in(&waiting(&records[..here]), HEIGHT);
+            assert_eq!([(); 2].map(|()| outlines.take_overdue(later, true).len()), [questions, 0], "{sender} {here}");
+        }
+    }
+
+    #[test]
     fn an_outline_is_for_this_height_or_the_next() {
         let records = records(12);
         for (height, is_of_use) in [(3, false), (4, true), (5, true), (6, false)] {
@@ -300,14 +348,14 @@ mod tests {
     }
 
     #[test]
-    fn small_and_repeated_proposals_go_whole_and_a_peer_is_answered_once() {
+    fn small_and_repeated_proposals_go_whole_and_a_peer_gets_each_reply_once() {
         let (mut outlines, large) = (Outlines::default(), proposal(&records(9)));
-        assert_eq!(outlines.of(&proposal(&records(8))), None);
-        assert!(outlines.of(&large).is_some());
-        assert_eq!(outlines.of(&large), None);
-        assert_eq!(outlines.whole_for(peer(1), BlockId::from_digest(Digest::ZERO)), None);
-        let answers = [1, 1, 2].map(|seed| outlines.whole_for(peer(seed), large.head.block).is_some());
-        assert_eq!(answers, [true, false, true]);
+        assert_eq!(outlines.of(&proposal(&records(8)), true), None);
+        assert!(outlines.of(&large, true).is_some());
+        assert_eq!(outlines.of(&large, true), None);
+        assert_eq!(outlines.reply_to(peer(1), BlockId::from_digest(Digest::ZERO)), None);
+        let replies = [1, 1, 1, 2].map(|seed| outlines.reply_to(peer(seed), large.head.block));
+        assert_eq!(replies, [Some(Reply::AllSent), Some(Reply::Whole(large)), None, Some(Reply::AllSent)]);
     }
 
     #[test]
@@ -315,15 +363,16 @@ mod tests {
         let (mut outlines, records) = (Outlines::default(), records(12));
         let (first, mut again) = (proposal(&records), proposal(&records));
         (again.head.round, again.head.valid_round) = (first.head.round.plus(4), Some(Round::FIRST));
-        assert!(outlines.of(&first).is_some() && outlines.of(&again).is_some());
-        assert_eq!(outlines.whole_for(peer(1), again.head.block).as_ref(), Some(&again));
+        assert_eq!([&first, &again].map(|it| Outlines::default().of(it, false).is_some()), [false, true]);
+        assert!(outlines.of(&first, true).is_some() && outlines.of(&again, true).is_some());
+        assert_eq!(outlines.reply_to(peer(1), again.head.block), Some(Reply::Whole(again.clone())));
         assert_eq!(having(&again).fill_in(&waiting(&records), HEIGHT), [(peer(1), (again, records))]);
     }
 
     #[test]
     fn the_outline_of_a_known_block_needs_no_waiting_records() {
         let (known, other) = (proposal(&records(12)), proposal(&records(11)));
-        let Some(OutlineMessage::Outline(outline)) = Outlines::default().of(&known) else { panic!("no outline") };
+        let Some(OutlineMessage::Outline(outline)) = Outlines::default().of(&known, true) else { panic!("no outline") };
         let among = |it: &Proposal| outline.of_known_block(|id| (id == it.head.block).then(|| Arc::clone(&it.block)));
         assert_eq!([among(&known), among(&other)], [Some(known), None]);
         assert_eq!(outline.of_known_block(|_| Some(other.block)), None);

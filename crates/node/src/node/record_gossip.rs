@@ -2,11 +2,13 @@
 
 use bytes::Bytes;
 use plenary_core::{CodecError, Moment, VerifiedRecord, codec};
-use plenary_net::{Handle, Topic};
+use plenary_net::{Handle, PeerName, Topic};
 use serde::Serialize;
-use tracing::error;
 
-use crate::peers::publish;
+use crate::{
+    node::record_notes::RecordNote,
+    peers::{publish_encoded, send_over_link},
+};
 
 /// Bytes of records after which a message to the others is full.
 pub(crate) const MESSAGE_BYTES_MAX: usize = 96 * 1_024;
@@ -71,29 +73,54 @@ impl RecordGossip {
     pub(crate) fn flush(&mut self, now: Moment) {
         while !self.outgoing.is_empty() {
             self.sent = now;
-            let mut bytes = 0_usize;
-            let fits = |record: &&Vec<u8>| {
-                bytes = bytes.saturating_add(record.len()).saturating_add(8);
-                bytes <= MESSAGE_BYTES_MAX
-            };
-            let count = self.outgoing.iter().take_while(fits).count().max(1);
-            let records = self.outgoing.drain(..count).collect();
-            self.publish(records);
+            let count = first_message(self.outgoing.iter(), |file| file.len()).count().max(1);
+            let batch = Batch(self.outgoing.drain(..count).collect());
+            publish_encoded(&self.net, Topic::Records, batch.encode());
         }
     }
 
-    /// Sends records once more that the others may not have; they fit into one message.
-    pub(crate) fn remind(&self, records: &[&VerifiedRecord]) {
-        if !records.is_empty() {
-            self.publish(records.iter().map(|record| record.raw().bytes().to_vec()).collect());
+    /// Reminds the others of records that fit into one message: `by_id` over links, or else with their bytes.
+    pub(crate) fn remind(&self, records: &[&VerifiedRecord], by_id: bool) {
+        if records.is_empty() {
+            return;
+        }
+        if by_id {
+            self.note(None, &RecordNote::Waiting(records.iter().map(|record| record.raw().id()).collect()));
+        } else {
+            publish_encoded(&self.net, Topic::Records, Batch::of(records.iter().copied()).encode());
         }
     }
 
-    fn publish(&self, records: Vec<Vec<u8>>) {
-        let mut message = Vec::with_capacity(records.iter().map(|file| file.len().saturating_add(16)).sum());
-        match codec::append::<FRAME_BYTES_MAX, _>(&Batch(records), &mut message) {
-            Ok(()) => publish(&self.net, Topic::Records, message),
-            Err(error) => error!(%error, "records cannot be encoded"),
+    /// Sends `peer` records that it has asked for, as many as one message holds.
+    pub(crate) fn supply<'a>(&self, peer: PeerName, records: impl Iterator<Item = &'a VerifiedRecord>) {
+        let batch = Batch::of(first_message(records, |record| record.raw().bytes().len()));
+        if !batch.0.is_empty() {
+            send_over_link(&self.net, Some(peer), Topic::Records, batch.encode());
         }
     }
+
+    /// Sends a note to one peer, or to all.
+    pub(crate) fn note(&self, to: Option<PeerName>, note: &RecordNote) {
+        send_over_link(&self.net, to, Topic::Records, note.encode());
+    }
+}
+
+impl Batch {
+    fn of<'a>(records: impl Iterator<Item = &'a VerifiedRecord>) -> Self {
+        Self(records.map(|record| record.raw().bytes().to_vec()).collect())
+    }
+
+    fn encode(&self) -> Result<Vec<u8>, CodecError> {
+        let mut message = Vec::with_capacity(self.0.iter().map(|file| file.len().saturating_add(16)).sum());
+        codec::append::<FRAME_BYTES_MAX, _>(self, &mut message).map(|()| message)
+    }
+}
+
+/// The first of these records, as many as one message holds.
+fn first_message<T>(records: impl Iterator<Item = T>, bytes_of: impl Fn(&T) -> usize) -> impl Iterator<Item = T> {
+    let mut bytes = 0_usize;
+    records.take_while(move |record| {
+        bytes = bytes.saturating_add(bytes_of(record)).saturating_add(8);
+        bytes <= MESSAGE_BYTES_MAX
+    })
 }

@@ -63,7 +63,14 @@ impl Repeats {
         self.has_newcomer = true;
     }
 
+    /// Whether the next reminder is for a peer that has connected.
+    pub(super) const fn has_newcomer(&self) -> bool {
+        self.has_newcomer
+    }
+
     /// The records to remind so many `peers` of now, while `height` is to be decided.
+    ///
+    /// They count with all their bytes even if they are only named, since every peer may ask for them.
     pub(super) fn take_reminder<'a>(
         &mut self,
         mempool: &'a Mempool,
