@@ -6,6 +6,7 @@
 //! changes its own state.
 
 mod answers;
+mod arrivals;
 pub(crate) mod beginning;
 pub(crate) mod block_messages;
 mod execution;
@@ -45,10 +46,10 @@ use tokio::{
 use tracing::{debug, error, info, warn};
 
 use self::{
+    arrivals::Arrival,
     beginning::{replica_config, replica_start},
     execution::BlockExecutor,
     mempool::Mempool,
-    messages::Arrival,
     outlines::Outlines,
     pacing::Pacing,
     record_gossip::RecordGossip,

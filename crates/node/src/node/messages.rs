@@ -1,41 +1,30 @@
 //! What the loop does with the messages of other nodes, and how its own leave.
 
-use std::sync::Arc;
-
 use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
-use plenary_core::{Block, CodecError, Digest, Height, RecordError, UnreadRecord, VerifiedRecord};
+use plenary_core::{Block, CodecError, RecordError};
 use plenary_net::{Events, MessageId, PeerName, Topic};
-use plenary_procedure::execute::Base as _;
-use plenary_store::View;
 use thiserror::Error;
 use tokio::time::Instant;
 use tracing::debug;
 
 use super::{
-    Node,
-    mempool::Mempool,
-    message_log,
+    Node, message_log,
     outlines::{OutlineMessage, Reply},
-    pacing,
     record_gossip::RecordGossip,
     record_notes::RecordNote,
-    verification::{Batch, Pace},
 };
 use crate::{
     checkpoints::cosigning::CosigningError,
     clock,
     error::NodeError,
     peers::{publish_encoded, send_over_link},
-    shared::{stages::Stage, status::ClockReading},
+    shared::status::ClockReading,
 };
-
-/// Messages whose records are being verified; with one more, the loop helps.
-const ARRIVALS_MAX: usize = 16;
 
 /// What is wrong with a message of another node.
 #[derive(Debug, Error)]
-enum InvalidMessage {
+pub(super) enum InvalidMessage {
     /// It is not encoded as it must be.
     #[error(transparent)]
     Codec(#[from] CodecError),
@@ -45,15 +34,6 @@ enum InvalidMessage {
     /// It is no cosignature.
     #[error(transparent)]
     Cosignature(#[from] CosigningError),
-}
-
-/// A message of records, while those that are new here are verified.
-pub(super) struct Arrival {
-    author: PeerName,
-    id: MessageId,
-    records: Arc<Batch>,
-    /// The last block when they were found to be new.
-    after: Height,
 }
 
 impl Node {
@@ -102,7 +82,12 @@ impl Node {
     }
 
     /// Lets a message be passed on, or has its author cut off.
-    fn judge_message(&mut self, (topic, author): (Topic, PeerName), id: MessageId, valid: Result<(), InvalidMessage>) {
+    pub(super) fn judge_message(
+        &mut self,
+        (topic, author): (Topic, PeerName),
+        id: MessageId,
+        valid: Result<(), InvalidMessage>,
+    ) {
         let answer = match valid {
             Ok(()) => self.net.accept(id),
             Err(why) => {
@@ -192,109 +177,4 @@ impl Node {
     fn tells_time(&self, block: &Block) -> bool {
         self.shared.store.head().time.plus_ms(1) < block.header.time
     }
-
-    fn on_note(&mut self, author: PeerName, note: &RecordNote) -> Result<(), NodeError> {
-        if !self.notes.takes(author, note) {
-            return Ok(());
-        }
-        match note {
-            RecordNote::Waiting(ids) => {
-                let mut lacking = self.lacking(author, ids)?;
-                // Those that came just before the note are still being verified.
-                if !lacking.is_empty() && !self.arrivals.is_empty() {
-                    self.take_arrivals(0)?;
-                    lacking = self.lacking(author, &lacking)?;
-                }
-                if !lacking.is_empty() {
-                    self.gossip.note(Some(author), &RecordNote::Lacking(lacking));
-                }
-            }
-            RecordNote::Lacking(ids) => self.gossip.supply(author, ids.iter().filter_map(|id| self.mempool.get(id))),
-            RecordNote::AllSent(block) => self.outlines.all_sent(author, *block),
-        }
-        Ok(())
-    }
-
-    /// Those of the records that wait at `author` that are wanted here.
-    fn lacking(&mut self, author: PeerName, ids: &[Digest]) -> Result<Vec<Digest>, NodeError> {
-        let view = self.shared.store.view()?;
-        let mut lacking = Vec::new();
-        for id in ids {
-            if is_wanted(&mut self.mempool, &view, id, author)? {
-                lacking.push(*id);
-            }
-        }
-        Ok(lacking)
-    }
-
-    /// Has the records of a message verified that are new here.
-    fn on_records(&mut self, author: PeerName, files: Vec<Bytes>, id: MessageId) -> Result<(), NodeError> {
-        let _stage = self.shared.stages.enter(Stage::Receive);
-        let shared = Arc::clone(&self.shared);
-        let view = shared.store.view()?;
-        let mut new = Vec::with_capacity(files.len());
-        for file in UnreadRecord::all(files) {
-            if is_wanted(&mut self.mempool, &view, &file.id(), author)? {
-                new.push(file);
-            }
-        }
-        let arrival = Arrival { author, id, records: Batch::of_hashed(new), after: view.head().height };
-        // With a block's worth waiting, the rate counts, and each change of threads costs some of it.
-        let pace = if self.mempool.len() < pacing::ENOUGH { Pace::Yielding } else { Pace::Steady };
-        if !self.verifiers.begin(&arrival.records, pace) {
-            return self.take_arrival(arrival);
-        }
-        self.arrivals.push_back(arrival);
-        self.take_arrivals(ARRIVALS_MAX)
-    }
-
-    /// Takes in the messages that are verified, and helps with the oldest until no more than `most` are left.
-    pub(super) fn take_arrivals(&mut self, most: usize) -> Result<(), NodeError> {
-        loop {
-            let is_pressing = most < self.arrivals.len();
-            let Some(arrival) = self.arrivals.pop_front_if(|arrival| is_pressing || arrival.records.is_done()) else {
-                return Ok(());
-            };
-            self.take_arrival(arrival)?;
-        }
-    }
-
-    fn take_arrival(&mut self, Arrival { author, id, records, after }: Arrival) -> Result<(), NodeError> {
-        let _stage = self.shared.stages.enter(Stage::Receive);
-        let was_empty = self.mempool.is_empty();
-        let valid = match records.finish() {
-            Ok(records) => Ok(self.let_wait(records, author, after)?),
-            Err(error) => Err(error.into()),
-        };
-        self.judge_message((Topic::Records, author), id, valid);
-        if was_empty || self.replica.round().is_none() {
-            self.offer_records()?;
-        }
-        Ok(())
-    }
-
-    /// Keeps the records of `author` that there is room for, unless a block has taken them since `after`.
-    fn let_wait(&mut self, records: Vec<VerifiedRecord>, author: PeerName, after: Height) -> Result<(), NodeError> {
-        let view = (after != self.shared.store.head().height).then(|| self.shared.store.view()).transpose()?;
-        for record in records {
-            let (id, file) = (record.raw().id(), record.raw());
-            let is_taken = view.as_ref().map(|view| view.record_index(&id)).transpose()?.flatten().is_some();
-            if !is_taken
-                && self.mempool.has_room_for_others(file)
-                && self.shared.holds_back(file).is_none()
-                && let Err(error) = self.mempool.insert(record, self.replica.height())
-            {
-                debug!(%error, "a record was not kept");
-            }
-            self.mempool.sent_by(&id, author);
-        }
-        self.note_waiting();
-        Ok(())
-    }
-}
-
-/// Takes note that `author` has a record; whether it is new here, and there is room for it.
-fn is_wanted(mempool: &mut Mempool, view: &View<'_>, id: &Digest, author: PeerName) -> Result<bool, NodeError> {
-    // A full mempool is no fault of the sender's; the record waits elsewhere.
-    Ok(!mempool.sent_by(id, author) && mempool.has_room_for_any() && view.record_index(id)?.is_none())
 }
