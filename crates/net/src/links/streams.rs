@@ -13,8 +13,8 @@ use libp2p::{
     core::{Endpoint, InboundUpgrade, OutboundUpgrade, UpgradeInfo, transport::PortUse},
     swarm::{
         ConnectionDenied, ConnectionHandler, ConnectionHandlerEvent, ConnectionId, FromSwarm, NetworkBehaviour,
-        SubstreamProtocol, ToSwarm,
-        handler::{ConnectionEvent, FullyNegotiatedInbound, FullyNegotiatedOutbound},
+        StreamUpgradeError, SubstreamProtocol, ToSwarm,
+        handler::{ConnectionEvent, DialUpgradeError, FullyNegotiatedInbound, FullyNegotiatedOutbound},
     },
 };
 use plenary_core::Digest;
@@ -193,7 +193,7 @@ impl ConnectionHandler for Handler {
     type InboundProtocol = Protocols;
     type OutboundProtocol = Protocols;
     type InboundOpenInfo = ();
-    type OutboundOpenInfo = ();
+    type OutboundOpenInfo = Protocol;
 
     fn listen_protocol(&self) -> SubstreamProtocol<Protocols> {
         SubstreamProtocol::new(self.awaited.clone(), ())
@@ -203,18 +203,18 @@ impl ConnectionHandler for Handler {
         match event {}
     }
 
-    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ConnectionHandlerEvent<Protocols, (), Opened>> {
+    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ConnectionHandlerEvent<Protocols, Protocol, Opened>> {
         if let Some(opened) = self.opened.pop_front() {
             return Poll::Ready(ConnectionHandlerEvent::NotifyBehaviour(opened));
         }
         let Some(protocol) = self.unopened.pop() else { return Poll::Pending };
-        let protocol = SubstreamProtocol::new(Protocols([protocol].into()), ());
+        let protocol = SubstreamProtocol::new(Protocols([protocol.clone()].into()), protocol);
         Poll::Ready(ConnectionHandlerEvent::OutboundSubstreamRequest { protocol })
     }
 
     /// An older program refuses every lane, and goes on hearing gossip.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the library may add events; none of them concerns us")]
-    fn on_connection_event(&mut self, event: ConnectionEvent<'_, Protocols, Protocols>) {
+    fn on_connection_event(&mut self, event: ConnectionEvent<'_, Protocols, Protocols, (), Protocol>) {
         let (writer, (lane, stream)) = match event {
             ConnectionEvent::FullyNegotiatedOutbound(FullyNegotiatedOutbound { protocol, .. }) => {
                 (Writer::Own, protocol)
@@ -225,8 +225,42 @@ impl ConnectionHandler for Handler {
                 self.awaited.0 = self.awaited.0.iter().filter(|awaited| awaited.0 != protocol.0).cloned().collect();
                 (Writer::Peer, protocol)
             }
+            // The line is full. Without this lane the node would gossip, and fill it, for as long as it is connected.
+            ConnectionEvent::DialUpgradeError(DialUpgradeError { info, error: StreamUpgradeError::Timeout }) => {
+                tracing::debug!(peer = %self.peer, lane = info.0.name(), "a lane has not opened in time");
+                return self.unopened.push(info);
+            }
             _ => return,
         };
         self.opened.push_back(Opened { peer: self.peer, connection: self.connection, lane, writer, stream });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{iter, task::Waker};
+
+    use super::*;
+
+    /// The lanes that the handler asks to open now.
+    fn asked(handler: &mut Handler) -> Vec<Protocol> {
+        let next = || {
+            let event = handler.poll(&mut Context::from_waker(Waker::noop()));
+            let Poll::Ready(ConnectionHandlerEvent::OutboundSubstreamRequest { protocol }) = event else { return None };
+            Some(protocol.into_upgrade().1)
+        };
+        iter::from_fn(next).collect()
+    }
+
+    #[test]
+    fn a_lane_that_was_late_is_opened_again_and_one_that_was_refused_is_not() {
+        let behaviour = Behaviour::new(Digest::ZERO).unwrap();
+        let mut handler = behaviour.handler(ConnectionId::new_unchecked(0), PeerId::random());
+        let [late, refused, ..]: [Protocol; Lane::ALL.len()] = asked(&mut handler).try_into().unwrap();
+        let lane = late.0;
+        for (info, error) in [(late, StreamUpgradeError::Timeout), (refused, StreamUpgradeError::NegotiationFailed)] {
+            handler.on_connection_event(ConnectionEvent::DialUpgradeError(DialUpgradeError { info, error }));
+        }
+        assert_eq!(Vec::from_iter(asked(&mut handler).iter().map(|protocol| protocol.0)), [lane]);
     }
 }
