@@ -1,10 +1,10 @@
 //! The mempool: records that wait for a block, in an order that is fair to every
 //! signer, and so that none can be left out for ever.
 //!
-//! A node that has let a record wait for long sends it to the others again,
-//! which tells them that it waits. A record that some correct node has sent
-//! and that has waited long enough here is overdue: it goes into a block before
-//! all others, and a proposer that leaves it out finds no votes.
+//! A node that has let a record wait for long reminds the others of it. A
+//! record that some correct node has sent or named, and that has waited long
+//! enough here, is overdue: it goes into a block before all others, and a
+//! proposer that leaves it out finds no votes.
 #![expect(clippy::disallowed_types, reason = "the tables are looked into; records are gone through as they arrived")]
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, hash_map::Entry};
@@ -17,7 +17,10 @@ use thiserror::Error;
 pub(crate) const RECORDS_MAX: usize = 20_000;
 
 /// The most records of one signer that wait, so that no signer fills the mempool alone.
-pub(crate) const RECORDS_PER_SIGNER_MAX: usize = 5_000;
+///
+/// The half that is kept of what other nodes send is more than waits at a crowded one: all of that can be of one
+/// signer, and a block of records that were not kept has to be sent whole.
+pub(crate) const RECORDS_PER_SIGNER_MAX: usize = 8_000;
 
 /// The most bytes that wait.
 pub(crate) const BYTES_MAX: usize = 64 * 1_048_576;
@@ -60,7 +63,7 @@ struct PendingRecord {
     arrival: u64,
     /// The height that was to be decided when it came in.
     since: Height,
-    /// The nodes that have sent it, this one apart.
+    /// The nodes that have sent or named it, this one apart.
     senders: Vec<PeerName>,
 }
 
@@ -294,7 +297,7 @@ mod tests {
     fn other_nodes_leave_room_for_members() {
         let mut mempool = Mempool::default();
         let height = Height::new(1).unwrap();
-        for number in 0..2_500 {
+        for number in 0..4_000 {
             mempool.insert(record("a", number), height).unwrap();
         }
         assert!(!mempool.has_room_for_others(record("a", 9_999).raw()));
@@ -303,6 +306,15 @@ mod tests {
         assert!(mempool.has_room_for_others(record("a", 9_999).raw()));
         mempool.insert(record("a", 0), height).unwrap();
         assert!(mempool.insert(record("a", 9_999), height).is_ok(), "a member's own");
+    }
+
+    #[test]
+    fn what_waits_at_a_crowded_node_is_kept_even_if_it_is_of_one_signer() {
+        let mut mempool = Mempool::default();
+        for record in (0..).map(|number| record("a", number)).take(crate::shared::intake::CROWDED) {
+            assert!(mempool.has_room_for_others(record.raw()), "after {}", mempool.len());
+            mempool.insert(record, height(1)).unwrap();
+        }
     }
 
     #[test]

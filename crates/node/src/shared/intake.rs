@@ -17,7 +17,7 @@ const QUEUE: usize = 4_096;
 
 /// While so many records wait for a block, a member's is held up. It is enough for the next two blocks, and less than
 /// other nodes keep, who thus have what a block names.
-const CROWDED: usize = 3_072;
+pub(crate) const CROWDED: usize = 3_072;
 
 /// Not for longer, since another node may have crowded this one with records that no block takes.
 const HELD_UP_MAX: Duration = Duration::from_secs(1);
