@@ -47,13 +47,11 @@ impl Node {
             if !self.repeats.take_proposal(proposal, now, peers) {
                 return;
             }
-            let is_linked = self.net.is_linked();
-            if let Some(outline) = self.outlines.of(proposal, is_linked) {
+            if self.net.is_linked()
+                && let Some(outline) = self.outlines.of(proposal)
+            {
                 self.gossip.flush(now);
-                send_over_link(&self.net, None, Topic::Agreement, outline.encode());
-                if is_linked {
-                    return;
-                }
+                return send_over_link(&self.net, None, Topic::Agreement, outline.encode());
             }
         }
         publish_encoded(&self.net, Topic::Agreement, wire::encode(message));

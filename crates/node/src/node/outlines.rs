@@ -107,15 +107,14 @@ enum Wait {
 }
 
 impl Outlines {
-    /// The outline to send for a proposal, if one is of use.
+    /// The outline to send in the place of a proposal, if one is of use.
     ///
-    /// Validators that are locked on a block of an earlier round vote for no other, and on a slow line all of it may
-    /// never reach a quorum within a round. So that one has an outline even if links do not `reach_all`, and it has to
-    /// be gossiped besides.
-    pub(crate) fn of(&mut self, proposal: &Proposal, reach_all: bool) -> Option<OutlineMessage> {
+    /// That of a block from an earlier round is: validators that are locked on it vote for no other, and on a slow line
+    /// all of it may never reach a quorum within a round.
+    pub(crate) fn of(&mut self, proposal: &Proposal) -> Option<OutlineMessage> {
         let Proposal { head, block } = proposal;
         let is_repeated = self.own.as_ref().is_some_and(|own| own.proposal.head == *head);
-        if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX || (!reach_all && head.valid_round.is_none()) {
+        if is_repeated || block.records.len() <= WHOLE_RECORDS_MAX {
             return None;
         }
         self.own = Some(Own { proposal: proposal.clone(), told: BTreeSet::new(), served: BTreeSet::new() });
@@ -237,7 +236,7 @@ mod tests {
 
     /// A node that has got the outline of `proposal` from the first peer.
     fn having(proposal: &Proposal) -> Outlines {
-        let bytes = Outlines::default().of(proposal, true).unwrap().encode().unwrap();
+        let bytes = Outlines::default().of(proposal).unwrap().encode().unwrap();
         let Some(Ok(OutlineMessage::Outline(outline))) = OutlineMessage::decode(&bytes) else { panic!("no outline") };
         let mut outlines = Outlines::default();
         outlines.add(peer(1), outline);
@@ -350,9 +349,9 @@ mod tests {
     #[test]
     fn small_and_repeated_proposals_go_whole_and_a_peer_gets_each_reply_once() {
         let (mut outlines, large) = (Outlines::default(), proposal(&records(9)));
-        assert_eq!(outlines.of(&proposal(&records(8)), true), None);
-        assert!(outlines.of(&large, true).is_some());
-        assert_eq!(outlines.of(&large, true), None);
+        assert_eq!(outlines.of(&proposal(&records(8))), None);
+        assert!(outlines.of(&large).is_some());
+        assert_eq!(outlines.of(&large), None);
         assert_eq!(outlines.reply_to(peer(1), BlockId::from_digest(Digest::ZERO)), None);
         let replies = [1, 1, 1, 2].map(|seed| outlines.reply_to(peer(seed), large.head.block));
         assert_eq!(replies, [Some(Reply::AllSent), Some(Reply::Whole(large)), None, Some(Reply::AllSent)]);
@@ -363,8 +362,7 @@ mod tests {
         let (mut outlines, records) = (Outlines::default(), records(12));
         let (first, mut again) = (proposal(&records), proposal(&records));
         (again.head.round, again.head.valid_round) = (first.head.round.plus(4), Some(Round::FIRST));
-        assert_eq!([&first, &again].map(|it| Outlines::default().of(it, false).is_some()), [false, true]);
-        assert!(outlines.of(&first, true).is_some() && outlines.of(&again, true).is_some());
+        assert!(outlines.of(&first).is_some() && outlines.of(&again).is_some());
         assert_eq!(outlines.reply_to(peer(1), again.head.block), Some(Reply::Whole(again.clone())));
         assert_eq!(having(&again).fill_in(&waiting(&records), HEIGHT), [(peer(1), (again, records))]);
     }
@@ -372,7 +370,7 @@ mod tests {
     #[test]
     fn the_outline_of_a_known_block_needs_no_waiting_records() {
         let (known, other) = (proposal(&records(12)), proposal(&records(11)));
-        let Some(OutlineMessage::Outline(outline)) = Outlines::default().of(&known, true) else { panic!("no outline") };
+        let Some(OutlineMessage::Outline(outline)) = Outlines::default().of(&known) else { panic!("no outline") };
         let among = |it: &Proposal| outline.of_known_block(|id| (id == it.head.block).then(|| Arc::clone(&it.block)));
         assert_eq!([among(&known), among(&other)], [Some(known), None]);
         assert_eq!(outline.of_known_block(|_| Some(other.block)), None);
