@@ -420,7 +420,7 @@ impl Driver {
             gossipsub::Event::GossipsubNotSupported { peer_id } => {
                 let peer = PeerName::from_id(peer_id);
                 // A peer that hangs up at once looks the same, as it does when calls cross; so once is not enough.
-                if self.connections.mark_incompatible(peer) && !self.doubted.insert(peer) {
+                if self.connections.mark_incompatible(peer, Instant::now()) && !self.doubted.insert(peer) {
                     self.tell(Event::Incompatible { peer });
                 }
                 self.disconnect(peer);

@@ -195,9 +195,16 @@ impl Connections {
             .is_some_and(|connection| limits::STALE_CONNECTION_AGE <= now.saturating_duration_since(connection.since))
     }
 
-    /// Whether nothing was said yet about `peer` speaking something else.
-    pub(crate) fn mark_incompatible(&mut self, peer: PeerName) -> bool {
-        self.0.get_mut(&peer).is_some_and(|connection| !std::mem::replace(&mut connection.reported, true))
+    /// A stream to `peer` has ended before its protocol was agreed. Says whether that looks like a refusal, once for
+    /// each connection.
+    ///
+    /// A refusal comes at once, and for every topic. On a full line a peer hangs up because this node is late.
+    pub(crate) fn mark_incompatible(&mut self, peer: PeerName, now: Instant) -> bool {
+        !self.is_stale(peer, now)
+            && self
+                .0
+                .get_mut(&peer)
+                .is_some_and(|it| it.topics.is_empty() && !std::mem::replace(&mut it.reported, true))
     }
 
     /// When the first connection is overdue that has not joined every topic.
@@ -251,6 +258,18 @@ mod tests {
         assert!(members.quota(set[1].name, Topic::Agreement).unwrap().take(1, now, burst));
         assert!(members.quota(set[2].name, Topic::Records).unwrap().take(1, now, burst));
         assert!(members.quota(set[0].name, Topic::Records).is_none(), "a node is no author to itself");
+    }
+
+    #[test]
+    fn who_hangs_up_late_or_has_joined_a_topic_has_refused_nothing() {
+        let (now, peer) = (Instant::now(), peers(&[1])[0].name);
+        let mut connections = Connections::default();
+        connections.opened(peer, now);
+        assert!(!connections.mark_incompatible(peer, now + limits::STALE_CONNECTION_AGE));
+        assert_eq!([now; 2].map(|now| connections.mark_incompatible(peer, now)), [true, false]);
+        connections.opened(peer, now);
+        connections.join(peer, Topic::Records);
+        assert!(!connections.mark_incompatible(peer, now));
     }
 
     #[tokio::test]
