@@ -1,5 +1,7 @@
 //! Reminders of waiting records, as the validator at the other end of a link sees them.
 
+use std::cell::Cell;
+
 use plenary_core::{Digest, codec, record::id_of};
 use plenary_net::{Events, Handle, Topic};
 use plenary_rpc::answer::SubmissionState;
@@ -105,6 +107,24 @@ async fn who_is_reminded_asks_for_what_it_lacks_and_for_nothing_else() {
         lacking.inspect(|lacking| assert_eq!(*lacking, [unknown])).is_some()
     };
     until_answered(&network, &mut seat, &note(WAITING, &ids), asks).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn of_a_flood_of_reminders_few_are_acted_on_and_later_ones_again() {
+    let network = Network::start().await;
+    let mut seat = seat::take(&network);
+    let [first, flood, last] = [&b"first"[..], b"flood", b"last"].map(|text| vec![Digest::of(text)]);
+    until_answered(&network, &mut seat, &note(WAITING, &first), |bytes| bytes == note(LACKING, &first)).await;
+    for _ in 0..200 {
+        seat.0.send(Some(seat::peer_name(&network, FIRST)), Topic::Records, note(WAITING, &flood)).unwrap();
+    }
+    let answers = Cell::new(0);
+    let is_last = |bytes: &[u8]| {
+        answers.set(answers.get() + usize::from(bytes == note(LACKING, &flood)));
+        bytes == note(LACKING, &last)
+    };
+    until_answered(&network, &mut seat, &note(WAITING, &last), is_last).await;
+    assert!(answers.get() < 100, "{answers:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
