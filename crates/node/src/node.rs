@@ -5,8 +5,10 @@
 //! `Event`. What it keeps in mind is in the parts of `Node`, each of which alone
 //! changes its own state.
 
+mod admission;
 mod answers;
 mod arrivals;
+mod backlog;
 pub(crate) mod beginning;
 pub(crate) mod block_messages;
 mod execution;
@@ -28,16 +30,9 @@ mod verification;
 use std::{collections::VecDeque, future::ready, sync::Arc, time::Duration};
 
 use plenary_consensus::{CommitCertificate, Effect, Input, Message, Replica, Round};
-use plenary_core::{Block, Height, Moment, VerifiedRecord, record::type_of};
+use plenary_core::{Block, Height, Moment, record::type_of};
 use plenary_net::{Event as NetEvent, Events, Handle, PeerName};
-use plenary_procedure::{
-    execute::{Base as _, Delta, ExecuteError, Trial},
-    record::RecordType,
-    rules,
-    state::Validators,
-};
-use plenary_rpc::view::{Submission, ViewError};
-use plenary_store::View;
+use plenary_procedure::{execute::Delta, record::RecordType, state::Validators};
 use tokio::{
     runtime,
     sync::{mpsc, watch},
@@ -47,6 +42,7 @@ use tracing::{debug, error, info, warn};
 
 use self::{
     arrivals::Arrival,
+    backlog::Backlog,
     beginning::{replica_config, replica_start},
     execution::BlockExecutor,
     mempool::Mempool,
@@ -69,20 +65,10 @@ use crate::{
     error::NodeError,
     home::journal::Loss,
     peers::Peers,
-    shared::{
-        Shared,
-        intake::{Admissions, Submit},
-        stages::Stage,
-        statement::Statement,
-        status::Trouble,
-        submissions::Settled,
-    },
+    shared::{Shared, intake::Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
     signer::Signer,
     validators::Schedule,
 };
-
-/// Once so many records that members sent were looked at in one turn, further ones wait for the next.
-const SUBMITS_AT_ONCE: usize = 32;
 
 /// Everything that can move a node.
 enum Event {
@@ -122,6 +108,7 @@ pub(crate) struct Node {
     rejoining: Option<Rejoining>,
     executor: BlockExecutor,
     mempool: Mempool,
+    backlog: Backlog,
     gossip: RecordGossip,
     notes: NoteQuota,
     repeats: Repeats,
@@ -152,6 +139,7 @@ impl Node {
             signer,
             rejoining,
             mempool: Mempool::default(),
+            backlog: Backlog::default(),
             gossip: RecordGossip::new(net.clone()),
             notes: NoteQuota::default(),
             repeats: Repeats::default(),
@@ -375,6 +363,8 @@ impl Node {
         let next = Arc::clone(&self.shared.schedule().at(after_next).set);
         self.inputs.push_back(Input::Unreachable(self.peers.absent()));
         self.inputs.push_back(Input::Committed { height, next });
+        self.backlog.committed(|id| delta.records.contains_key(id), clock::now());
+        self.admit_backlog()?;
         self.offer_records()
     }
 
@@ -443,6 +433,7 @@ impl Node {
         self.look_at_disk()?;
         if !self.shared.status.is_disk_full() {
             self.offer_records()?;
+            self.admit_backlog()?;
         }
         self.shared.note_agreement();
         self.peers.send_heartbeat(None);
@@ -491,6 +482,9 @@ impl Node {
         let is_due = self.replica.round().is_some() || self.executor.is_worth_a_block(&self.mempool)?;
         if is_due {
             self.inputs.push_back(Input::RecordsWaiting);
+        } else {
+            // No block will take what waits, so nothing is to wait for it.
+            self.backlog.make_room(|_| false, clock::now());
         }
         let now = (is_due && !self.mempool.is_empty()).then(|| (clock::now(), Instant::now()));
         self.shared.status.update(|status| status.waiting_since = now.and(status.waiting_since).or(now));
@@ -499,83 +493,9 @@ impl Node {
 
     /// Writes down how many records wait.
     fn note_waiting(&self) {
-        let waiting = self.mempool.len();
+        let waiting = self.mempool.len().saturating_add(self.backlog.len());
         self.shared.status.update(|status| status.waiting = waiting);
         self.shared.intake.note_waiting(waiting);
-    }
-
-    /// Answers who has sent `first`, and some who wait behind.
-    fn on_submit(&mut self, first: Submit, others: &mut mpsc::Receiver<Submit>) -> Result<(), NodeError> {
-        let _stage = self.shared.stages.enter(Stage::Admit);
-        let (mut records, mut senders, mut next) = (Vec::new(), Vec::new(), Some(first));
-        while let Some(submit) = next {
-            senders.push((submit.answer, submit.records.len()));
-            records.extend(submit.records);
-            next = (records.len() < SUBMITS_AT_ONCE).then(|| others.try_recv().ok()).flatten();
-        }
-        let mut admissions = self.admit(records)?.into_iter();
-        for (answer, count) in senders {
-            // The member may have gone.
-            drop(answer.send(admissions.by_ref().take(count).collect()));
-        }
-        Ok(())
-    }
-
-    /// Lets records wait for a block, unless they can be refused at once; what becomes of each.
-    fn admit(&mut self, records: Vec<VerifiedRecord>) -> Result<Admissions, NodeError> {
-        let shared = Arc::clone(&self.shared);
-        let view = shared.store.view()?;
-        let trial = Trial::open(shared.store.ledger(), &view, clock::now()).map_err(NodeError::from_execute)?;
-        let admissions = records.into_iter().map(|record| self.admit_one(record, &view, &trial)).collect();
-        self.note_waiting();
-        admissions
-    }
-
-    fn admit_one(
-        &mut self,
-        record: VerifiedRecord,
-        view: &View<'_>,
-        trial: &Trial<'_, View<'_>>,
-    ) -> Result<Result<Submission, ViewError>, NodeError> {
-        let id = record.raw().id();
-        if self.mempool.get(&id).is_some() {
-            // It may have come from another node.
-            self.shared.submissions.pending(id);
-            return Ok(Ok(Submission::Pending));
-        }
-        if self.shared.status.is_disk_full() {
-            return Ok(Err(ViewError::Unable("its disk is nearly full")));
-        }
-        let tried = trial.refusal(&record);
-        // No trial takes a record that the ledger has.
-        if !matches!(tried, Ok(None))
-            && let Some(index) = view.record_index(&id)?
-        {
-            return Ok(Ok(Submission::Final { index }));
-        }
-        let refusal = match tried {
-            Err(ExecuteError::Edition(_)) => return Ok(Err(ViewError::Unable("its program lacks the rules in force"))),
-            refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.raw())),
-        };
-        if let Some(refusal) = refusal {
-            // The signer would be told to set a clock that is right.
-            if refusal.rule().id == rules::L02.id && self.shared.has_wrong_clock(&self.shared.status.get()) {
-                return Ok(Err(ViewError::Unable("its clock is wrong")));
-            }
-            self.shared.counters.refused(&refusal);
-            self.shared.submissions.settle(id, Settled::Refused(refusal.clone()));
-            return Ok(Ok(Submission::Refused(refusal)));
-        }
-        if self.mempool.insert(record.clone(), self.replica.height()).is_err() {
-            return Ok(Err(ViewError::Full));
-        }
-        self.shared.submissions.pending(id);
-        self.gossip.add([&record]);
-        let is_told = matches!(self.inputs.back(), Some(Input::RecordsWaiting));
-        if !is_told && (self.mempool.len() == 1 || self.replica.round().is_none()) {
-            self.inputs.push_back(Input::RecordsWaiting);
-        }
-        Ok(Ok(Submission::Pending))
     }
 
     fn on_net(&mut self, event: NetEvent) -> Result<(), NodeError> {

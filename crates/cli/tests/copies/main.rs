@@ -12,6 +12,7 @@
 #[path = "../hostile/author.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]
 mod author;
+mod backlog;
 mod liar;
 #[path = "../hostile/network.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]

@@ -147,18 +147,11 @@ impl Mempool {
         true
     }
 
-    /// The records that this node should remind the others of, the longest
-    /// waiting first, `bytes_max` of them at most.
-    pub(crate) fn reminders(&self, height: Height, bytes_max: usize) -> Vec<&VerifiedRecord> {
-        let mut bytes = 0_usize;
+    /// The records that this node should remind the others of, the longest waiting first.
+    pub(crate) fn reminders(&self, height: Height) -> impl Iterator<Item = &VerifiedRecord> {
         self.in_order()
-            .take_while(|pending| pending.has_waited(height, BLOCKS_UNTIL_REMINDED))
+            .take_while(move |pending| pending.has_waited(height, BLOCKS_UNTIL_REMINDED))
             .map(|pending| &pending.record)
-            .take_while(|record| {
-                bytes = bytes.saturating_add(record.raw().bytes().len()).saturating_add(8);
-                bytes <= bytes_max
-            })
-            .collect()
     }
 
     /// The records that `blocks` blocks have passed by and that `enough` nodes have, the longest waiting first.
@@ -353,9 +346,7 @@ mod tests {
         assert_eq!(first(3 + BLOCKS_UNTIL_FIRST), late.file().id());
         assert_eq!(mempool.candidates(height(100), 2, usize::MAX).len(), 3, "each once");
 
-        assert!(mempool.reminders(height(3 + BLOCKS_UNTIL_REMINDED - 1), usize::MAX).is_empty());
-        assert_eq!(mempool.reminders(height(3 + BLOCKS_UNTIL_REMINDED), usize::MAX).len(), 2);
-        let one = late.file().bytes().len() + 8;
-        assert_eq!(mempool.reminders(height(100), one).len(), 1);
+        assert_eq!(mempool.reminders(height(3 + BLOCKS_UNTIL_REMINDED - 1)).count(), 0);
+        assert_eq!(mempool.reminders(height(3 + BLOCKS_UNTIL_REMINDED)).count(), 2);
     }
 }

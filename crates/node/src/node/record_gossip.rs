@@ -30,7 +30,7 @@ struct Batch(#[serde(with = "codec::byte_strings")] Vec<Vec<u8>>);
 /// The records that have yet to be sent to the others.
 pub(crate) struct RecordGossip {
     net: Handle,
-    outgoing: Vec<Vec<u8>>,
+    outgoing: Vec<VerifiedRecord>,
     /// When records were last sent.
     sent: Moment,
 }
@@ -46,9 +46,9 @@ impl RecordGossip {
         Ok(codec::split::<FRAME_BYTES_MAX>(message)?.into_iter().map(|file| message.slice_ref(file)).collect())
     }
 
-    /// Has records sent with the next messages.
-    pub(crate) fn add<'a>(&mut self, records: impl IntoIterator<Item = &'a VerifiedRecord>) {
-        self.outgoing.extend(records.into_iter().map(|record| record.raw().bytes().to_vec()));
+    /// Has a record sent with the next messages.
+    pub(crate) fn add(&mut self, record: VerifiedRecord) {
+        self.outgoing.push(record);
     }
 
     /// Whether there is enough for a message, which then waits for no more.
@@ -73,8 +73,9 @@ impl RecordGossip {
     pub(crate) fn flush(&mut self, now: Moment) {
         while !self.outgoing.is_empty() {
             self.sent = now;
-            let count = first_message(self.outgoing.iter(), |file| file.len()).count().max(1);
-            let batch = Batch(self.outgoing.drain(..count).collect());
+            let count = first_message(self.outgoing.iter()).count().max(1);
+            let batch = Batch::of(self.outgoing.iter().take(count));
+            self.outgoing.drain(..count);
             publish_encoded(&self.net, Topic::Records, batch.encode());
         }
     }
@@ -93,7 +94,7 @@ impl RecordGossip {
 
     /// Sends `peer` records that it has asked for, as many as one message holds.
     pub(crate) fn supply<'a>(&self, peer: PeerName, records: impl Iterator<Item = &'a VerifiedRecord>) {
-        let batch = Batch::of(first_message(records, |record| record.raw().bytes().len()));
+        let batch = Batch::of(first_message(records));
         if !batch.0.is_empty() {
             send_over_link(&self.net, Some(peer), Topic::Records, batch.encode());
         }
@@ -117,10 +118,12 @@ impl Batch {
 }
 
 /// The first of these records, as many as one message holds.
-fn first_message<T>(records: impl Iterator<Item = T>, bytes_of: impl Fn(&T) -> usize) -> impl Iterator<Item = T> {
+pub(crate) fn first_message<'a>(
+    records: impl Iterator<Item = &'a VerifiedRecord>,
+) -> impl Iterator<Item = &'a VerifiedRecord> {
     let mut bytes = 0_usize;
     records.take_while(move |record| {
-        bytes = bytes.saturating_add(bytes_of(record)).saturating_add(8);
+        bytes = bytes.saturating_add(record.raw().bytes().len()).saturating_add(8);
         bytes <= MESSAGE_BYTES_MAX
     })
 }

@@ -6,7 +6,7 @@
 use plenary_consensus::{Proposal, ProposalHead};
 use plenary_core::{Height, Moment, VerifiedRecord};
 
-use super::{mempool::Mempool, record_gossip::MESSAGE_BYTES_MAX};
+use super::{mempool::Mempool, record_gossip::first_message};
 
 /// What either may take of the line: half of two megabits a second.
 const BYTES_PER_MS: usize = 125;
@@ -82,7 +82,7 @@ impl Repeats {
             return Vec::new();
         }
         let waited_until = if std::mem::take(&mut self.has_newcomer) { Height::LAST } else { height };
-        let records = mempool.reminders(waited_until, MESSAGE_BYTES_MAX);
+        let records = Vec::from_iter(first_message(mempool.reminders(waited_until)));
         if !records.is_empty() {
             let pause = Pause::after(records.iter().map(|record| record.raw().bytes().len()).sum(), peers, now);
             self.reminder = Some(Reminder { pause, height, count: count.saturating_add(1) });

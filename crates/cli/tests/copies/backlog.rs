@@ -1,0 +1,92 @@
+//! A long list that is given to a node while one validator's program has no links.
+
+use plenary_core::{Height, record::id_of};
+use plenary_rpc::answer::SubmissionState;
+use plenary_tests::peer::{Gossiping, Raw};
+use serde_json::json;
+
+use crate::{
+    FIRST, LAST,
+    author::Author,
+    network::{Network, PATIENCE},
+    seat,
+};
+
+/// What may be under way at first with four validators.
+const FIRST_BYTES: usize = 64 * 1_024;
+
+/// A validator without links that never votes; the other three go on deciding.
+async fn without_links(network: &Network) -> Raw<Gossiping> {
+    network.kill(seat::NAME);
+    let client = network.client(FIRST);
+    let reaches = async |count| client.peers().await.is_ok_and(|peers| peers.len() == count);
+    network.until("one is gone", async || reaches(2).await).await;
+    let mut raw = Raw::gossiping(&network.home(seat::NAME).keys().unwrap().peer, network.ledger());
+    raw.join(&network.target(FIRST)).await;
+    tokio::select! {
+        () = network.until("it is back", async || reaches(3).await) => {}
+        () = raw.until_closed() => panic!("{}", network.logs()),
+    }
+    raw
+}
+
+/// What becomes of records that were given to the first node, without their being sent again.
+async fn ends(network: &Network, raw: &mut Raw<Gossiping>, files: &[String]) -> Vec<SubmissionState> {
+    let client = network.client(FIRST);
+    let following = async {
+        let mut ends = Vec::new();
+        while let Some(file) = files.get(ends.len()) {
+            let state = client.submission(id_of(file.as_bytes()), PATIENCE).await.unwrap().state;
+            ends.extend((state != SubmissionState::Pending).then_some(state));
+        }
+        ends
+    };
+    tokio::select! {
+        ends = following => ends,
+        () = raw.until_closed() => panic!("{}", network.logs()),
+    }
+}
+
+/// A registration of which a hundred are well over `FIRST_BYTES`.
+fn registers(author: &Author, id: &str, number: usize) -> String {
+    let title = format!("Synthetic {number:0>220}");
+    let body = json!({ "id": id, "title": title, "country": "CH", "category": "sector-member" });
+    author.file(&author.record_of("organization.register", body))
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn all_of_a_list_becomes_final_in_blocks_that_begin_small() {
+    let network = Network::start().await;
+    let mut raw = without_links(&network).await;
+    let (author, client) = (Author::secretariat(&network), network.client(FIRST));
+    let files = Vec::from_iter((100..600).map(|number| registers(&author, &format!("member-{number}"), number)));
+    // So that all of it is there before any block takes some.
+    network.kill(LAST);
+    for batch in files.chunks(100) {
+        seat::give(&network, FIRST, batch).await;
+    }
+    network.run(LAST);
+    assert_eq!(ends(&network, &mut raw, &files).await, [SubmissionState::Final; 500]);
+
+    let portion = u64::try_from(FIRST_BYTES.div_ceil(files[0].len())).unwrap();
+    let mut before = 0;
+    for height in 1..=client.head().await.unwrap().height.0 {
+        let block = client.block(Height::new(height).unwrap()).await.unwrap();
+        let records = block.seal.0 - block.first.0;
+        // While blocks keep it waiting for very long, a node lets out a further portion.
+        assert!(records <= 3 * portion + before, "{records} records after {before}");
+        before += records;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_record_that_was_held_back_is_judged_by_the_blocks_that_came_meanwhile() {
+    let network = Network::start().await;
+    let mut raw = without_links(&network).await;
+    let author = Author::secretariat(&network);
+    // Of these one can be taken.
+    let mut files = Vec::from_iter((0..99).map(|number| registers(&author, "rival", number)));
+    files.push(registers(&author, "next", 0));
+    seat::give(&network, FIRST, &files).await;
+    assert_eq!(ends(&network, &mut raw, &files[98..]).await, [SubmissionState::Refused, SubmissionState::Final]);
+}
