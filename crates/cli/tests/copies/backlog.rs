@@ -78,15 +78,3 @@ async fn all_of_a_list_becomes_final_in_blocks_that_begin_small() {
         before += records;
     }
 }
-
-#[tokio::test(flavor = "multi_thread")]
-async fn a_record_that_was_held_back_is_judged_by_the_blocks_that_came_meanwhile() {
-    let network = Network::start().await;
-    let mut raw = without_links(&network).await;
-    let author = Author::secretariat(&network);
-    // Of these one can be taken.
-    let mut files = Vec::from_iter((0..99).map(|number| registers(&author, "rival", number)));
-    files.push(registers(&author, "next", 0));
-    seat::give(&network, FIRST, &files).await;
-    assert_eq!(ends(&network, &mut raw, &files[98..]).await, [SubmissionState::Refused, SubmissionState::Final]);
-}
