@@ -45,6 +45,7 @@ use self::{
     backlog::Backlog,
     beginning::{replica_config, replica_start},
     execution::BlockExecutor,
+    inclusion::Keep,
     mempool::Mempool,
     outlines::Outlines,
     pacing::Pacing,
@@ -421,6 +422,8 @@ impl Node {
 
     fn keep_house(&mut self) -> Result<(), NodeError> {
         self.shared.stages.count_rest(Stage::Agree);
+        // The loser of two records that exclude each other would else wait until this node proposes, maybe never.
+        self.executor.sift(&mut self.mempool, Keep::Nothing)?;
         self.note_waiting();
         self.peers.update();
         self.inputs.push_back(Input::Unreachable(self.peers.absent()));
@@ -479,12 +482,9 @@ impl Node {
 
     /// Tells the replica that records wait, unless a height would begin of which no block can come.
     fn offer_records(&mut self) -> Result<(), NodeError> {
-        let is_due = self.replica.round().is_some() || self.executor.is_worth_a_block(&self.mempool)?;
+        let is_due = self.replica.round().is_some() || self.executor.sift(&mut self.mempool, Keep::Few)?;
         if is_due {
             self.inputs.push_back(Input::RecordsWaiting);
-        } else {
-            // No block will take what waits, so nothing is to wait for it.
-            self.backlog.make_room(|_| false, clock::now());
         }
         let now = (is_due && !self.mempool.is_empty()).then(|| (clock::now(), Instant::now()));
         self.shared.status.update(|status| status.waiting_since = now.and(status.waiting_since).or(now));

@@ -1,16 +1,11 @@
 //! A long list that is given to a node while one validator's program has no links.
 
-use plenary_core::{Height, record::id_of};
+use plenary_core::Height;
 use plenary_rpc::answer::SubmissionState;
 use plenary_tests::peer::{Gossiping, Raw};
 use serde_json::json;
 
-use crate::{
-    FIRST, LAST,
-    author::Author,
-    network::{Network, PATIENCE},
-    seat,
-};
+use crate::{FIRST, LAST, author::Author, network::Network, seat};
 
 /// What may be under way at first with four validators.
 const FIRST_BYTES: usize = 64 * 1_024;
@@ -32,17 +27,8 @@ async fn without_links(network: &Network) -> Raw<Gossiping> {
 
 /// What becomes of records that were given to the first node, without their being sent again.
 async fn ends(network: &Network, raw: &mut Raw<Gossiping>, files: &[String]) -> Vec<SubmissionState> {
-    let client = network.client(FIRST);
-    let following = async {
-        let mut ends = Vec::new();
-        while let Some(file) = files.get(ends.len()) {
-            let state = client.submission(id_of(file.as_bytes()), PATIENCE).await.unwrap().state;
-            ends.extend((state != SubmissionState::Pending).then_some(state));
-        }
-        ends
-    };
     tokio::select! {
-        ends = following => ends,
+        ends = seat::ends(network, FIRST, files) => ends,
         () = raw.until_closed() => panic!("{}", network.logs()),
     }
 }
@@ -77,4 +63,19 @@ async fn all_of_a_list_becomes_final_in_blocks_that_begin_small() {
         assert!(records <= 3 * portion + before, "{records} records after {before}");
         before += records;
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn records_that_have_lost_to_a_rival_hold_back_no_other() {
+    let network = Network::start().await;
+    let mut raw = without_links(&network).await;
+    let author = Author::secretariat(&network);
+    let mut files = Vec::from_iter((0..99).map(|number| registers(&author, "rival", number)));
+    files.push(registers(&author, "next", 0));
+    network.kill(LAST);
+    seat::give(&network, FIRST, &files).await;
+    network.run(LAST);
+    let ends = ends(&network, &mut raw, &files).await;
+    let count = |state| ends.iter().filter(|end| **end == state).count();
+    assert_eq!((count(SubmissionState::Refused), ends[99]), (98, SubmissionState::Final));
 }

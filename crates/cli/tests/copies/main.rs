@@ -19,6 +19,7 @@ mod liar;
 mod network;
 mod outlines;
 mod reminders;
+mod rivals;
 mod seat;
 mod slow_lines;
 

@@ -3,9 +3,12 @@
 use std::time::Duration;
 
 use plenary_cli::commands::testnet::network::VALIDATORS;
+use plenary_core::record::id_of;
 use plenary_net::{Config, Event, Events, Handle, Identity, Network as Net, Peer, PeerName, Topic};
+use plenary_rpc::answer::SubmissionState;
+use tokio::time::timeout;
 
-use crate::network::Network;
+use crate::network::{Network, PATIENCE};
 
 /// The validator whose keys it has.
 pub(crate) const NAME: &str = "university-c";
@@ -50,4 +53,18 @@ pub(crate) async fn give(network: &Network, node: &str, files: &[String]) {
     let (client, files) = (network.client(node), Vec::from_iter(files.iter().map(String::as_str)));
     let takes = async || client.submit_all(&files).await.is_ok_and(|answers| answers.iter().all(Result::is_ok));
     network.until(&format!("{node} takes the records"), takes).await;
+}
+
+/// What becomes of records that were given to a node, without their being sent again.
+pub(crate) async fn ends(network: &Network, node: &str, files: &[String]) -> Vec<SubmissionState> {
+    let (client, mut ends) = (network.client(node), Vec::new());
+    let following = async {
+        while let Some(file) = files.get(ends.len()) {
+            let state = client.submission(id_of(file.as_bytes()), PATIENCE).await.unwrap().state;
+            ends.extend((state != SubmissionState::Pending).then_some(state));
+        }
+    };
+    let has_ended = timeout(PATIENCE, following).await.is_ok();
+    assert!(has_ended, "record {} is still pending at {node}\n{}", ends.len(), network.logs());
+    ends
 }

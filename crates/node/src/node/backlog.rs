@@ -17,7 +17,7 @@ const QUICK_MS: u64 = 1_000;
 /// For one that takes longer than this, none follows: a round waits three seconds at most.
 const SLOW_MS: u64 = 2_000;
 
-/// How long a record counts as under way at most. A node without a seat does not learn that proposers have refused it.
+/// How long a record counts as under way at most. Its message may have been lost.
 const UNDER_WAY_MS_MAX: u64 = 30_000;
 
 /// A record that was gossiped, and is not final yet.

@@ -17,7 +17,7 @@ use crate::{
     clock,
     error::NodeError,
     node::{
-        inclusion,
+        inclusion::{self, Keep},
         mempool::Mempool,
         verification::{Batch, Pace, Verifiers},
     },
@@ -87,14 +87,23 @@ impl BlockExecutor {
         }
     }
 
-    /// Whether one of the waiting records can be taken, so that a height may begin.
-    pub(crate) fn is_worth_a_block(&self, mempool: &Mempool) -> Result<bool, NodeError> {
+    /// Lets go of records that no block can take, and tells their senders; whether another waits, so that a height may
+    /// begin.
+    pub(crate) fn sift(&self, mempool: &mut Mempool, keep: Keep) -> Result<bool, NodeError> {
+        let status = self.shared.status.get();
+        let can_judge = status.behind.is_none() && !self.shared.has_wrong_clock(&status);
+        let keep = if can_judge { keep } else { Keep::All };
         let view = self.shared.store.view()?;
-        match inclusion::is_worth_a_block(self.shared.store.ledger(), &view, mempool, clock::now()) {
+        let sifted = match inclusion::sift(self.shared.store.ledger(), &view, mempool, (keep, clock::now())) {
             // What cannot be judged here waits for a program that can.
-            Err(ExecuteError::Edition(_)) => Ok(false),
-            is_worth => is_worth.map_err(NodeError::from_execute),
+            Err(ExecuteError::Edition(_)) => return Ok(false),
+            sifted => sifted.map_err(NodeError::from_execute)?,
+        };
+        // Another node may have taken its record in by a block that is not here yet.
+        for (id, refusal) in sifted.refused.into_iter().filter(|(id, _)| self.shared.submissions.is_pending(id)) {
+            self.shared.submissions.settle(id, Settled::Refused(refusal));
         }
+        Ok(sifted.is_worth_a_block)
     }
 
     /// Builds the block that this node proposes; none if there is nothing to put into it.

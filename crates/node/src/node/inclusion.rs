@@ -4,37 +4,67 @@ use std::collections::BTreeMap;
 
 use plenary_consensus::ValidatorSet;
 use plenary_core::{Block, Digest, Moment, VerifiedRecord};
-use plenary_procedure::execute::{self, Base, Delta, ExecuteError, Ledger, Trial};
+use plenary_procedure::{
+    execute::{self, Base, Delta, ExecuteError, Ledger, Trial},
+    record::Refusal,
+};
 
 use crate::node::mempool::{BLOCKS_UNTIL_FIRST, BLOCKS_UNTIL_OVERDUE, BLOCKS_YOUNGER, Mempool};
 
 /// What a block's header and the lengths of its records take at most.
 const OVERHEAD: usize = 64 * 1_024;
 
-/// The most records that are tried before a height begins. Of more, something will come.
+/// The most records that are tried in vain, and wait on.
 const TRIALS_MAX: usize = 100;
 
-/// Whether one of the waiting records can be taken as the ledger is.
+/// Which of the longest waiting records wait on, though the ledger as it is refuses them.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Keep {
+    /// This node lacks blocks, or its clock is wrong.
+    All,
+    /// A few may just have come early; to try more at each message would hold up the loop.
+    Few,
+    /// Their senders wait for an answer.
+    Nothing,
+}
+
+/// What came of trying the records that wait.
+#[derive(Debug, Default)]
+pub(crate) struct Sifted {
+    /// Those that wait no longer.
+    pub(crate) refused: Vec<(Digest, Refusal)>,
+    /// Whether one can be taken, or was not tried.
+    pub(crate) is_worth_a_block: bool,
+}
+
+/// Tries the waiting records, the longest waiting first, until one can be taken as the ledger is.
 ///
 /// A height that has begun ends with a block alone. On a ledger where no empty
 /// one is ever due, records that every proposer refuses would keep the
 /// validators busy for ever.
-pub(crate) fn is_worth_a_block<B: Base>(
+pub(crate) fn sift<B: Base>(
     ledger: &Ledger,
     base: &B,
-    mempool: &Mempool,
-    now: Moment,
-) -> Result<bool, ExecuteError<B::Error>> {
-    if !(1..=TRIALS_MAX).contains(&mempool.len()) {
-        return Ok(!mempool.is_empty());
+    mempool: &mut Mempool,
+    (keep, now): (Keep, Moment),
+) -> Result<Sifted, ExecuteError<B::Error>> {
+    if mempool.is_empty() {
+        return Ok(Sifted::default());
     }
     let trial = Trial::open(ledger, base, now)?;
-    for record in mempool.records() {
-        if trial.refusal(record)?.is_none() {
-            return Ok(true);
-        }
+    let mut refused = Vec::new();
+    for record in mempool.records().take(if keep == Keep::All { TRIALS_MAX } else { usize::MAX }) {
+        let Some(refusal) = trial.refusal(record)? else { break };
+        refused.push((record.raw().id(), refusal));
     }
-    Ok(false)
+    let is_worth_a_block = refused.len() < mempool.len();
+    if keep != Keep::Nothing && refused.len() <= TRIALS_MAX {
+        refused.clear();
+    }
+    for (id, _) in &refused {
+        mempool.remove(id);
+    }
+    Ok(Sifted { refused, is_worth_a_block })
 }
 
 /// Whether `block`, which came to `delta`, leaves out a record that is overdue
@@ -161,20 +191,40 @@ mod tests {
         }
     }
 
-    #[test]
-    fn records_that_nobody_can_take_are_worth_no_block() {
+    /// Sifts so many records that nobody can take; whether a block is due, and how many records are let go.
+    fn sifted(keep: Keep, unacceptable: usize, behind: &[&str]) -> (bool, usize) {
         let ledger = ledger();
         let folder = tempfile::tempdir().unwrap();
         let genesis = execute::genesis(&ledger).unwrap();
         let store = Store::create(&folder.path().join("data"), &ledger, &genesis).unwrap();
         let mut mempool = Mempool::default();
-        let now = moment("2017-06-07T00:00:00Z");
-        let is_worth = |mempool: &Mempool| is_worth_a_block(&ledger, &store.view().unwrap(), mempool, now).unwrap();
-        assert!(!is_worth(&mempool));
-        wait(&mut mempool, registration(&ledger, "not an identifier"), 1, 1);
-        assert!(!is_worth(&mempool));
-        wait(&mut mempool, registration(&ledger, "example-a"), 1, 1);
-        assert!(is_worth(&mempool));
+        let ids = (0..unacceptable).map(|number| format!("no identifier {number}"));
+        for id in ids.chain(behind.iter().map(ToString::to_string)) {
+            wait(&mut mempool, registration(&ledger, &id), 1, 1);
+        }
+        let (before, now) = (mempool.len(), moment("2017-06-07T00:00:00Z"));
+        let sifted = sift(&ledger, &store.view().unwrap(), &mut mempool, (keep, now)).unwrap();
+        assert_eq!(before.checked_sub(mempool.len()), Some(sifted.refused.len()));
+        (sifted.is_worth_a_block, sifted.refused.len())
+    }
+
+    #[test]
+    fn records_that_nobody_can_take_are_worth_no_block_however_many_they_are() {
+        for (count, let_go) in [(0, 0), (1, 0), (TRIALS_MAX, 0), (TRIALS_MAX + 1, TRIALS_MAX + 1)] {
+            assert_eq!(sifted(Keep::Few, count, &[]), (false, let_go));
+            assert_eq!(sifted(Keep::Few, count, &["example-a"]), (true, let_go));
+        }
+    }
+
+    #[test]
+    fn what_waits_behind_an_acceptable_record_may_need_it_and_is_kept() {
+        assert_eq!(sifted(Keep::Nothing, 2, &["example-a", "no identifier"]), (true, 2));
+    }
+
+    #[test]
+    fn a_node_that_cannot_judge_lets_nothing_go() {
+        assert_eq!(sifted(Keep::All, TRIALS_MAX, &[]), (false, 0));
+        assert_eq!(sifted(Keep::All, TRIALS_MAX + 1, &[]), (true, 0));
     }
 
     #[test]
