@@ -1,5 +1,7 @@
 //! A long list that is given to a node while one validator's program has no links.
 
+use std::time::Duration;
+
 use plenary_core::Height;
 use plenary_rpc::answer::SubmissionState;
 use plenary_tests::peer::{Gossiping, Raw};
@@ -78,4 +80,19 @@ async fn records_that_have_lost_to_a_rival_hold_back_no_other() {
     let ends = ends(&network, &mut raw, &files).await;
     let count = |state| ends.iter().filter(|end| **end == state).count();
     assert_eq!((count(SubmissionState::Refused), ends[99]), (98, SubmissionState::Final));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_stranger_who_signs_the_line_of_a_held_record_does_not_end_its_wait() {
+    let network = Network::start().await;
+    let mut raw = without_links(&network).await;
+    let (author, forger) = (Author::secretariat(&network), Author::unknown(&network, "tsb"));
+    let (list, last) =
+        ((0..100).map(|number| registers(&author, &format!("member-{number}"), number)), author.record("last"));
+    network.kill(LAST);
+    seat::give(&network, FIRST, &Vec::from_iter(list)).await;
+    seat::give(&network, FIRST, &[author.file(&last)]).await;
+    let answer = network.client(FIRST).submit(&forger.file(&last), Duration::ZERO).await;
+    network.run(LAST);
+    assert_eq!(ends(&network, &mut raw, &[author.file(&last)]).await, [SubmissionState::Final], "{answer:?}");
 }

@@ -21,7 +21,7 @@ const BYTES_MAX: usize = 128 * 1_024;
 
 /// Which note follows.
 const WAITING: u32 = 0;
-const LACKING: u32 = 1;
+pub(crate) const LACKING: u32 = 1;
 pub(crate) const ALL_SENT: u32 = 2;
 
 pub(crate) fn note(kind: u32, about: &impl Serialize) -> Vec<u8> {
@@ -34,7 +34,7 @@ fn ids_in(bytes: &[u8], kind: u32) -> Option<Vec<Digest>> {
     (found == kind).then_some(ids)
 }
 
-fn message_of(files: &[String]) -> Vec<u8> {
+pub(crate) fn message_of(files: &[String]) -> Vec<u8> {
     codec::encode::<BYTES_MAX, _>(&files).unwrap()
 }
 
@@ -66,7 +66,7 @@ async fn records_that_blocks_pass_by_are_named_and_not_sent_again() {
 }
 
 /// Sends the first node a note until it answers with what `is_answer` takes.
-async fn until_answered(
+pub(crate) async fn until_answered(
     network: &Network,
     seat: &mut (Handle, Events),
     note: &[u8],

@@ -96,6 +96,11 @@ impl<B: AsRef<[u8]>> UnreadRecord<B> {
         self.id
     }
 
+    /// The SHA-256 of the whole file.
+    pub const fn digest(&self) -> Digest {
+        self.digest
+    }
+
     /// Reads the file, as `RawRecord::parse` does.
     pub fn parse(&self) -> Result<RawRecord, RecordError> {
         RawRecord::read(self.bytes.as_ref(), |_| (self.id, self.digest))

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use plenary_consensus::Input;
 use plenary_core::VerifiedRecord;
 use plenary_procedure::{
-    execute::{Base as _, ExecuteError, Trial},
+    execute::{Base, ExecuteError, Trial},
     rules,
 };
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::View;
 use tokio::sync::mpsc;
 
-use super::{Node, mempool::MempoolError};
+use super::{Node, inclusion, mempool::MempoolError};
 use crate::{
     clock,
     error::NodeError,
@@ -90,7 +90,7 @@ impl Node {
         (view, trial): (&View<'_>, &Trial<'_, View<'_>>),
     ) -> Result<Result<Submission, ViewError>, NodeError> {
         let id = record.raw().id();
-        if self.mempool.get(&id).is_some() {
+        if !self.make_way_for(&record, trial).map_err(NodeError::from_execute)? {
             // It may have come from another node.
             self.shared.submissions.pending(id);
             return Ok(Ok(Submission::Pending));
@@ -125,6 +125,28 @@ impl Node {
         }
         self.shared.submissions.pending(id);
         Ok(Ok(Submission::Pending))
+    }
+
+    /// Lets go of the files that `record` displaces; false if one with its line stays.
+    fn make_way_for<B: Base>(
+        &mut self,
+        record: &VerifiedRecord,
+        trial: &Trial<'_, B>,
+    ) -> Result<bool, ExecuteError<B::Error>> {
+        let id = record.raw().id();
+        if let Some(held) = self.backlog.other_than(record) {
+            if !inclusion::displaces(trial, record, held)? {
+                return Ok(false);
+            }
+            self.backlog.remove(&id);
+        }
+        if let Some(waiting) = self.mempool.get(&id) {
+            if !inclusion::displaces(trial, record, waiting)? {
+                return Ok(false);
+            }
+            self.mempool.remove(&id);
+        }
+        Ok(true)
     }
 
     /// Whether a further record may go to the others now.

@@ -5,18 +5,18 @@ use std::sync::Arc;
 use bytes::Bytes;
 use plenary_core::{Digest, Height, UnreadRecord, VerifiedRecord};
 use plenary_net::{MessageId, PeerName, Topic};
-use plenary_procedure::execute::Base as _;
+use plenary_procedure::execute::{Base as _, Trial};
 use plenary_store::View;
 use tracing::debug;
 
 use super::{
-    Node,
+    Node, inclusion,
     mempool::Mempool,
     pacing,
     record_notes::RecordNote,
     verification::{Batch, Pace},
 };
-use crate::{error::NodeError, shared::stages::Stage};
+use crate::{clock, error::NodeError, shared::stages::Stage};
 
 /// Messages whose records are being verified; with one more, the loop helps.
 const ARRIVALS_MAX: usize = 16;
@@ -72,7 +72,10 @@ impl Node {
         let view = shared.store.view()?;
         let mut new = Vec::with_capacity(files.len());
         for file in UnreadRecord::all(files) {
-            if is_wanted(&mut self.mempool, &view, &file.id(), author)? {
+            let id = file.id();
+            if is_wanted(&mut self.mempool, &view, &id, author)?
+                || self.mempool.other_than(&id, &file.digest()).is_some()
+            {
                 new.push(file);
             }
         }
@@ -117,6 +120,9 @@ impl Node {
         for record in records {
             let (id, file) = (record.raw().id(), record.raw());
             let is_taken = view.as_ref().map(|view| view.record_index(&id)).transpose()?.flatten().is_some();
+            if self.displaces_other(&record)? {
+                self.mempool.remove(&id);
+            }
             if !is_taken
                 && self.mempool.has_room_for_others(file)
                 && self.shared.holds_back(file).is_none()
@@ -128,6 +134,16 @@ impl Node {
         }
         self.note_waiting();
         Ok(())
+    }
+
+    /// Whether the line of `record` waits under other signatures, which give way to these.
+    fn displaces_other(&self, record: &VerifiedRecord) -> Result<bool, NodeError> {
+        let Some(waiting) = self.mempool.other_than(&record.raw().id(), &record.raw().digest()) else {
+            return Ok(false);
+        };
+        let view = self.shared.store.view()?;
+        let trial = Trial::open(self.shared.store.ledger(), &view, clock::now());
+        trial.and_then(|trial| inclusion::displaces(&trial, record, waiting)).map_err(NodeError::from_execute)
     }
 }
 

@@ -63,6 +63,11 @@ impl Backlog {
         self.held.candidates(Height::GENESIS, 0, usize::MAX).into_iter().cloned().collect()
     }
 
+    /// The record with the line of `record`, if it is held under other signatures.
+    pub(super) fn other_than(&self, record: &VerifiedRecord) -> Option<&VerifiedRecord> {
+        self.held.other_than(&record.raw().id(), &record.raw().digest())
+    }
+
     /// A record is held no longer.
     pub(super) fn remove(&mut self, id: &Digest) {
         self.held.remove(id);

@@ -1,4 +1,4 @@
-//! Whether waiting records are worth a block, and whether a proposed one leaves out what it should have put first.
+//! Which records are worth waiting for a block, and whether a proposed one leaves out what it should have put first.
 
 use std::collections::BTreeMap;
 
@@ -65,6 +65,22 @@ pub(crate) fn sift<B: Base>(
         mempool.remove(id);
     }
     Ok(Sifted { refused, is_worth_a_block })
+}
+
+/// Whether `new` takes the place of the file that is `waiting` with the same line.
+///
+/// An id does not cover signatures, so whoever knows a line can sign it with any key. If the first file always stayed,
+/// a validator could keep a record from all others; if the last one did, anybody could.
+pub(crate) fn displaces<B: Base>(
+    trial: &Trial<'_, B>,
+    new: &VerifiedRecord,
+    waiting: &VerifiedRecord,
+) -> Result<bool, ExecuteError<B::Error>> {
+    let is_taken = |record| match trial.refusal(record) {
+        Err(ExecuteError::Edition(_)) => Ok(false),
+        tried => tried.map(|refusal| refusal.is_none()),
+    };
+    Ok(new.raw().digest() != waiting.raw().digest() && !is_taken(waiting)? && is_taken(new)?)
 }
 
 /// Whether `block`, which came to `delta`, leaves out a record that is overdue
@@ -225,6 +241,20 @@ mod tests {
     fn a_node_that_cannot_judge_lets_nothing_go() {
         assert_eq!(sifted(Keep::All, TRIALS_MAX, &[]), (false, 0));
         assert_eq!(sifted(Keep::All, TRIALS_MAX + 1, &[]), (true, 0));
+    }
+
+    #[test]
+    fn only_a_file_that_can_be_taken_displaces_one_that_cannot() {
+        let ledger = ledger();
+        let folder = tempfile::tempdir().unwrap();
+        let genesis = execute::genesis(&ledger).unwrap();
+        let store = Store::create(&folder.path().join("data"), &ledger, &genesis).unwrap();
+        let view = store.view().unwrap();
+        let trial = Trial::open(&ledger, &view, moment("2017-06-07T00:00:00Z")).unwrap();
+        let right = registration(&ledger, "example-a");
+        let [wrong, other] = [7, 8].map(|seed| right.file().record().sign([&secret(seed)]).unwrap().verify().unwrap());
+        let pairs = [(&right, &wrong), (&wrong, &right), (&other, &wrong), (&right, &right)];
+        assert_eq!(pairs.map(|(new, waiting)| displaces(&trial, new, waiting).unwrap()), [true, false, false, false]);
     }
 
     #[test]

@@ -219,6 +219,11 @@ impl Mempool {
         self.records.get(id).map(|pending| &pending.record)
     }
 
+    /// The record of this id, if it waits under other signatures than the file of this `digest` has.
+    pub(crate) fn other_than(&self, id: &Digest, digest: &Digest) -> Option<&VerifiedRecord> {
+        self.get(id).filter(|waiting| waiting.raw().digest() != *digest)
+    }
+
     /// All records that wait, the longest waiting first.
     pub(crate) fn records(&self) -> impl Iterator<Item = &VerifiedRecord> {
         self.in_order().map(|pending| &pending.record)
