@@ -5,6 +5,7 @@
 
 use std::{
     collections::BTreeMap,
+    ops::Range,
     sync::{Mutex, MutexGuard, PoisonError},
 };
 
@@ -24,8 +25,7 @@ const KEPT_MS: u64 = 10 * 60 * 1_000;
 pub(super) struct Portions(Mutex<BTreeMap<PeerName, Sent>>);
 
 struct Sent {
-    /// The height after the last block in it.
-    after: Height,
+    heights: Range<Height>,
     bytes_max: usize,
     at: Moment,
 }
@@ -35,12 +35,15 @@ impl Portions {
     pub(super) fn bytes_max(&self, peer: PeerName, from: Height, now: Moment) -> usize {
         let mut peers = self.lock();
         peers.retain(|_, sent| now < sent.at.plus_ms(KEPT_MS));
-        peers.get(&peer).map_or(ANSWER_BYTES_MAX, |sent| if from < sent.after { SMALL_BYTES } else { sent.bytes_max })
+        // One that asks for earlier blocks has lost its store, and not an answer.
+        peers
+            .get(&peer)
+            .map_or(ANSWER_BYTES_MAX, |sent| if sent.heights.contains(&from) { SMALL_BYTES } else { sent.bytes_max })
     }
 
-    /// Takes note that `peer` is sent the blocks before `after`, within `bytes_max`.
-    pub(super) fn sent(&self, peer: PeerName, (after, bytes_max): (Height, usize), at: Moment) {
-        self.lock().insert(peer, Sent { after, bytes_max, at });
+    /// Takes note that `peer` is sent the blocks of these `heights`, within `bytes_max`.
+    pub(super) fn sent(&self, peer: PeerName, (heights, bytes_max): (Range<Height>, usize), at: Moment) {
+        self.lock().insert(peer, Sent { heights, bytes_max, at });
     }
 
     fn lock(&self) -> MutexGuard<'_, BTreeMap<PeerName, Sent>> {
@@ -64,6 +67,8 @@ mod tests {
             (fast, 0, 1, 4, ANSWER_BYTES_MAX),
             (fast, 1, 4, 4, ANSWER_BYTES_MAX),
             (fast, 2, 4, 7, ANSWER_BYTES_MAX),
+            // It has lost its store.
+            (fast, 3, 1, 4, ANSWER_BYTES_MAX),
             // It has one block from another node by now.
             (slow, 3, 2, 3, SMALL_BYTES),
             (slow, KEPT_MS, 5, 6, SMALL_BYTES),
@@ -71,7 +76,7 @@ mod tests {
         ] {
             let ([from, after], now) = ([from, after].map(|it| Height::new(it).unwrap()), Moment::from_ms(ms).unwrap());
             assert_eq!(portions.bytes_max(peer, from, now), bound, "from {from} at {ms}");
-            portions.sent(peer, (after, bound), now);
+            portions.sent(peer, (from..after, bound), now);
         }
     }
 }

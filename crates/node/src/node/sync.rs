@@ -199,7 +199,7 @@ fn read(shared: &Shared, portions: &Portions, peer: PeerName, Request { from }: 
     let bytes_max = portions.bytes_max(peer, from, now);
     match shared.store.view().and_then(|view| Answer::of(&view, from, bytes_max)) {
         Ok((answer, after)) => {
-            portions.sent(peer, (after.unwrap_or(Height::LAST), bytes_max), now);
+            portions.sent(peer, (from..after.unwrap_or(Height::LAST), bytes_max), now);
             answer
         }
         Err(error) => {
