@@ -170,12 +170,7 @@ impl Node {
                 Event::Net(event) => self.on_net(*event)?,
                 Event::Submit(submit) => self.on_submit(*submit, &mut sources.submit)?,
                 Event::Verified => self.take_arrivals(usize::MAX)?,
-                Event::Fetched => {
-                    let next = self.sync.next_block();
-                    self.inputs.extend(
-                        next.map(|(block, certificate)| Input::Certified { block: Arc::new(block), certificate }),
-                    );
-                }
+                Event::Fetched => self.on_fetched(),
                 Event::Witness(reply) => self.checkpoints.receive_reply(&self.signer, &reply)?,
                 Event::Wake => self.on_wake()?,
                 Event::Stop => return Ok(()),
@@ -408,6 +403,20 @@ impl Node {
         }
         self.peers.change();
         self.checkpoints.enter_epochs(&self.signer)
+    }
+
+    /// Helps to verify the next of the fetched blocks, and gives it to the replica once there is no more to do.
+    ///
+    /// The loop listens in between. If it heard one answer for each block, answers of one block would never get ahead
+    /// of it, and the workers would have nothing to verify while it executes.
+    fn on_fetched(&mut self) {
+        let height = self.shared.store.head().height.next();
+        let next = self.sync.fetched().find(|block| Some(block.header.height) == height);
+        if !next.is_some_and(|block| self.executor.verify_a_little(block))
+            && let Some((block, certificate)) = self.sync.next_block()
+        {
+            self.inputs.push_back(Input::Certified { block: Arc::new(block), certificate });
+        }
     }
 
     fn on_wake(&mut self) -> Result<(), NodeError> {

@@ -87,6 +87,12 @@ impl BlockExecutor {
         }
     }
 
+    /// Verifies a few records of a block that is expected; whether any may be left.
+    pub(crate) fn verify_a_little(&self, block: &Block) -> bool {
+        let _stage = self.shared.stages.enter(Stage::Receive);
+        self.ahead.get(&block.id()).is_some_and(|records| records.others.work_a_little())
+    }
+
     /// Lets go of records that no block can take, and tells their senders; whether another waits, so that a height may
     /// begin.
     pub(crate) fn sift(&self, mempool: &mut Mempool, keep: Keep) -> Result<bool, NodeError> {

@@ -34,6 +34,9 @@ const QUEUE: usize = 1_024;
 const FIRST_WORKER: usize = 16;
 const FURTHER_WORKER: usize = 128;
 
+/// The files that the loop verifies before it listens again: a few milliseconds.
+const FEW_FILES: usize = 32;
+
 type Verified = Result<VerifiedRecord, RecordError>;
 
 /// How a worker goes through a batch.
@@ -74,9 +77,19 @@ impl Batch {
         self.files.iter().map(|(file, verified)| verified.get().cloned().unwrap_or_else(|| verify(file))).collect()
     }
 
+    /// Verifies a few of the files that nobody has taken; whether any may be left.
+    pub(crate) fn work_a_little(&self) -> bool {
+        (0..FEW_FILES).all(|_| self.verify_next())
+    }
+
+    /// Verifies the first file that nobody has taken, if there is one.
+    fn verify_next(&self) -> bool {
+        let next = self.files.get(self.next.fetch_add(1, Ordering::Relaxed));
+        next.map(|(file, verified)| verified.get_or_init(|| verify(file))).is_some()
+    }
+
     fn work(&self, pace: Pace) {
-        while let Some((file, verified)) = self.files.get(self.next.fetch_add(1, Ordering::Relaxed)) {
-            verified.get_or_init(|| verify(file));
+        while self.verify_next() {
             match pace {
                 Pace::Steady => {}
                 Pace::Yielding => thread::yield_now(),
@@ -155,6 +168,15 @@ mod tests {
             verifiers.progress().await;
         }
         assert_eq!(left.finish().as_ref(), Ok(&records));
+    }
+
+    #[test]
+    fn a_batch_is_got_through_a_little_at_a_time() {
+        let records = Vec::from_iter((0..).map(|number| record("a", number)).take(2 * FEW_FILES + 1));
+        let batch = Batch::of(records.iter().map(|record| record.file().bytes().to_vec()));
+        let steps = [(); 4].map(|()| (batch.work_a_little(), batch.is_done()));
+        assert_eq!(steps, [(true, false), (true, false), (false, true), (false, true)]);
+        assert_eq!(batch.finish().unwrap(), records);
     }
 
     #[test]
