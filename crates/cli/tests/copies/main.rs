@@ -10,7 +10,6 @@
 )]
 
 #[path = "../hostile/author.rs"]
-#[expect(dead_code, reason = "a part of it is shared")]
 mod author;
 mod backlog;
 mod liar;
