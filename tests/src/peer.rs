@@ -217,11 +217,19 @@ impl Raw<Gossiping> {
 
     /// Runs until the node closes the connection.
     pub async fn until_closed(&mut self) {
+        self.hear_records(drop).await;
+    }
+
+    /// The same, while each message of records that comes is given to `hear`.
+    pub async fn hear_records(&mut self, mut hear: impl FnMut(Vec<u8>)) {
         let closing = async {
             loop {
                 match self.swarm.select_next_some().await {
                     SwarmEvent::ConnectionClosed { .. } => return,
                     SwarmEvent::Behaviour(GossipingEvent::Exchange(event)) => self.answer(event),
+                    SwarmEvent::Behaviour(GossipingEvent::Records(gossipsub::Event::Message { message, .. })) => {
+                        hear(message.data);
+                    }
                     _ => {}
                 }
             }
