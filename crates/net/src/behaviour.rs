@@ -27,7 +27,6 @@ pub(crate) struct Behaviour {
     pub(crate) links: streams::Behaviour,
     pub(crate) blocks: exchange::Behaviour,
     pub(crate) documents: exchange::Behaviour,
-    pub(crate) statements: exchange::Behaviour,
     pub(crate) ping: ping::Behaviour,
 }
 
@@ -38,9 +37,10 @@ impl Behaviour {
             .with_max_established(Some(limits::CONNECTIONS))
             .with_max_pending_incoming(Some(limits::INCOMING_HANDSHAKES));
         let gossip = |topic| gossip::behaviour(identity.keypair(), ledger, topic);
-        let exchange = |name: &str, streams| {
+        let exchange = |kind: RequestKind| {
+            let name = kind.name();
             let protocol = StreamProtocol::try_from_owned(format!("/plenary/{}/{name}/1", ledger.to_hex()));
-            protocol.map(|protocol| exchange::behaviour(protocol, streams)).map_err(|_| Error::Settings)
+            protocol.map(exchange::behaviour).map_err(|_| Error::Settings)
         };
         let ping = ping::Config::new().with_interval(limits::PING_INTERVAL).with_timeout(limits::PING_TIME);
         Ok(Self {
@@ -50,9 +50,8 @@ impl Behaviour {
             cosignatures: gossip(Topic::Cosignatures)?,
             records: gossip(Topic::Records)?,
             links: streams::Behaviour::new(ledger)?,
-            blocks: exchange(RequestKind::Blocks.name(), limits::EXCHANGE_STREAMS)?,
-            documents: exchange(RequestKind::Documents.name(), limits::EXCHANGE_STREAMS)?,
-            statements: exchange("statements", limits::STATEMENT_STREAMS)?,
+            blocks: exchange(RequestKind::Blocks)?,
+            documents: exchange(RequestKind::Documents)?,
             ping: ping::Behaviour::new(ping),
         })
     }

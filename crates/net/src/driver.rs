@@ -6,7 +6,7 @@ use std::{
 };
 
 use libp2p::{
-    PeerId, Swarm,
+    Swarm,
     futures::StreamExt as _,
     gossipsub::{self, MessageAcceptance, TopicHash},
     ping,
@@ -69,10 +69,6 @@ pub(crate) struct Driver {
     /// Requests of ours that have not been answered.
     outbound: BTreeMap<(RequestKind, OutboundRequestId), (PeerName, QueryId)>,
     next_request: u64,
-    /// What this node's program says of itself.
-    statement: Vec<u8>,
-    /// What it has said since, for as long as that may be unanswered.
-    stated: Vec<(PeerId, OutboundRequestId)>,
 }
 
 impl Driver {
@@ -100,14 +96,12 @@ impl Driver {
             members: Members::new(own),
             connections: Connections::default(),
             doubted: BTreeSet::new(),
-            links: Links::new(own),
+            links: Links::new(own, statement),
             dials: DialSchedule::new(own),
             published,
             inbound: BTreeMap::new(),
             outbound: BTreeMap::new(),
             next_request: 0,
-            statement,
-            stated: Vec::new(),
         }
     }
 
@@ -208,21 +202,8 @@ impl Driver {
                 }
             }
             Control::SetPeers(peers) => self.set_peers(&peers),
-            Control::State { to, statement } => self.state(to, &statement),
+            Control::State { to, statement } => self.links.state(to, statement),
             Control::Report { peer, misbehaviour } => self.cut(peer, misbehaviour),
-        }
-    }
-
-    fn state(&mut self, to: Option<PeerName>, statement: &[u8]) {
-        let is_meant = |peer| to.is_none_or(|to| to == peer) && self.connections.is_joined(peer);
-        let peers = self.swarm.connected_peers().filter(|peer| is_meant(PeerName::from_id(**peer)));
-        let peers = Vec::from_iter(peers.copied());
-        let statements = &mut self.swarm.behaviour_mut().statements;
-        self.stated.retain(|(peer, id)| statements.is_pending_outbound(peer, id));
-        for peer in peers {
-            if self.stated.iter().filter(|(told, _)| *told == peer).count() < limits::STATEMENTS_UNANSWERED {
-                self.stated.push((peer, statements.send_request(&peer, Ok(statement.to_vec()))));
-            }
         }
     }
 
@@ -246,7 +227,7 @@ impl Driver {
         match (writer, lane) {
             _ if !self.links.has(peer, connection) => {}
             (Writer::Own, _) => self.links.write(peer, lane, stream),
-            (Writer::Peer, Lane::Neighbours) => self.links.read_neighbours(peer, stream),
+            (Writer::Peer, Lane::Neighbours | Lane::Statements) => self.links.read_news(peer, lane, stream),
             (Writer::Peer, Lane::Messages(topic)) => {
                 let Some(room) = self.members.quota(peer, topic).map(|quota| Arc::clone(&quota.queue)) else { return };
                 let (node, counters) = (self.events.messages.of(topic).clone(), Arc::clone(&self.counters));
@@ -259,6 +240,7 @@ impl Driver {
     fn on_link(&mut self, event: LinkEvent) {
         match event {
             LinkEvent::Heard => self.choose_route(),
+            LinkEvent::Stated(peer) => self.tell_statement(peer),
             LinkEvent::Broken(connection) => {
                 self.swarm.close_connection(connection);
             }
@@ -387,7 +369,6 @@ impl Driver {
             BehaviourEvent::Links(opened) => self.on_opened(opened),
             BehaviourEvent::Blocks(event) => self.on_exchange(RequestKind::Blocks, event),
             BehaviourEvent::Documents(event) => self.on_exchange(RequestKind::Documents, event),
-            BehaviourEvent::Statements(event) => self.on_statement(event),
             BehaviourEvent::Ping(ping::Event { connection, result, .. }) => {
                 // One that is late may wait on a full line; `silence` finds out who is dead.
                 if matches!(result, Err(ping::Failure::Unsupported)) {
@@ -412,8 +393,7 @@ impl Driver {
                     self.dials.joined(peer);
                     self.doubted.remove(&peer);
                     self.tell(Event::Connected { peer });
-                    // A program without this protocol leaves the question alone.
-                    self.swarm.behaviour_mut().statements.send_request(&peer_id, Ok(Vec::new()));
+                    self.tell_statement(peer);
                 }
             }
             gossipsub::Event::Unsubscribed { peer_id, .. } => self.disconnect(PeerName::from_id(peer_id)),
@@ -459,23 +439,13 @@ impl Driver {
         Ok(())
     }
 
-    /// Tells a peer what this program says of itself, or the node what the peer's does.
-    fn on_statement(&mut self, event: ExchangeEvent) {
-        let ExchangeEvent::Message { peer, message, .. } = event else { return };
-        let peer = PeerName::from_id(peer);
-        let bytes = match message {
-            request_response::Message::Request { .. } if !self.members.take_request(peer, Instant::now()) => return,
-            // An empty request asks, and any other one tells.
-            request_response::Message::Request { request, channel, .. } => {
-                let told = request.unwrap_or_default();
-                let answer = if told.is_empty() { self.statement.clone() } else { Vec::new() };
-                // Fails only if the peer has gone.
-                drop(self.swarm.behaviour_mut().statements.send_response(channel, answer));
-                told
-            }
-            request_response::Message::Response { response, .. } => response,
-        };
-        if (1..=limits::STATEMENT_BYTES).contains(&bytes.len()) {
+    /// Tells the node what a peer has last said of itself, but not before it knows of the connection.
+    fn tell_statement(&mut self, peer: PeerName) {
+        // A node that has so much to hear does without it: the next one comes in a second.
+        if self.connections.is_joined(peer)
+            && self.outbox.len() < limits::CONTROL_EVENTS
+            && let Some(bytes) = self.links.take_statement(peer)
+        {
             self.tell(Event::Stated { peer, bytes });
         }
     }

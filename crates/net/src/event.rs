@@ -60,7 +60,7 @@ pub enum Event {
         /// The peer.
         peer: PeerName,
     },
-    /// `peer` has connected, and its program says this of itself; an older one says nothing.
+    /// `peer` is connected, and its program now says this of itself; an older one says nothing.
     Stated {
         /// The peer.
         peer: PeerName,

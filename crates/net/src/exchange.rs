@@ -12,7 +12,7 @@ use libp2p::{
     request_response::{self, Codec, ProtocolSupport},
 };
 
-use crate::limits::{REQUEST_BYTES, REQUEST_TIME, RESPONSE_BYTES};
+use crate::limits::{EXCHANGE_STREAMS, REQUEST_BYTES, REQUEST_TIME, RESPONSE_BYTES};
 
 /// The room that is made at once for a frame: a message of records, and half of what Yamux keeps for any stream.
 const STEP_BYTES: usize = 128 << 10;
@@ -28,10 +28,11 @@ pub(crate) type Request = Result<Vec<u8>, TooLong>;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Frames;
 
-/// The exchange under `protocol`, with so many `streams` on a connection at most.
-pub(crate) fn behaviour(protocol: StreamProtocol, streams: usize) -> Behaviour {
-    let config =
-        request_response::Config::default().with_request_timeout(REQUEST_TIME).with_max_concurrent_streams(streams);
+/// The exchange under `protocol`.
+pub(crate) fn behaviour(protocol: StreamProtocol) -> Behaviour {
+    let config = request_response::Config::default()
+        .with_request_timeout(REQUEST_TIME)
+        .with_max_concurrent_streams(EXCHANGE_STREAMS);
     Behaviour::with_codec(Frames, [(protocol, ProtocolSupport::Full)], config)
 }
 

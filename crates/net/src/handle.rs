@@ -118,8 +118,9 @@ impl Handle {
         self.control.try_send(Control::Respond { id, bytes }).map_err(Error::from)
     }
 
-    /// Tells one peer, or all, what this node now says of itself, but none that has yet to answer several such.
+    /// Tells one peer, or all, what this node now says of itself, in the place of anything that has yet to leave.
     pub fn state(&self, to: Option<PeerName>, statement: Vec<u8>) -> Result<(), Error> {
+        check_statement(&statement)?;
         self.control.try_send(Control::State { to, statement }).map_err(Error::from)
     }
 
@@ -158,6 +159,11 @@ pub(crate) fn check_set(peers: &[Peer]) -> Result<(), Error> {
         return Err(Error::TooManyPeers { found: peers.len(), limit: limits::PEERS });
     }
     Ok(())
+}
+
+/// Whether peers read so long a statement.
+pub(crate) fn check_statement(statement: &[u8]) -> Result<(), Error> {
+    within(statement.len(), limits::STATEMENTS.message_bytes)
 }
 
 fn within(found: usize, limit: usize) -> Result<(), Error> {

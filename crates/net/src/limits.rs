@@ -26,12 +26,6 @@ pub const REQUESTS_PER_SECOND: u64 = 100;
 /// Streams of one kind open on one connection, both ways: ours, the peer's,
 /// and one each that is just closing.
 pub const EXCHANGE_STREAMS: usize = 4;
-/// The same for statements, which do not wait for each other: as a connection opens, each side asks, greets, and may
-/// have a heartbeat due.
-pub const STATEMENT_STREAMS: usize = 8;
-/// Statements that a peer has not answered, after which it is told no more: over a link that stood still it would get
-/// them all at once. With the question, that is one side's half of the streams.
-pub const STATEMENTS_UNANSWERED: usize = 3;
 
 /// Connections with one peer. A second one would split the gossip streams.
 pub const CONNECTIONS_PER_PEER: u32 = 1;
@@ -50,8 +44,8 @@ pub const HANDSHAKE_TIME: Duration = Duration::from_secs(5);
 /// not is dialled afresh, since it would hear nothing from us.
 pub const JOIN_TIME: Duration = Duration::from_secs(5);
 /// Streams on one connection: three topics both ways, ping both ways, and four
-/// for each kind of request, twice over for those that are being replaced; the eight of a link, and statements.
-pub const STREAMS: usize = 40 + STATEMENT_STREAMS;
+/// for each kind of request, twice over for those that are being replaced; the ten of a link, and some to spare.
+pub const STREAMS: usize = 48;
 /// Bytes that a peer may send on all streams of a connection ahead of what we read. Each stream has 256 KiB of them;
 /// the rest goes to those that are read faster than a distant peer hears of it, and is enough for several responses.
 pub const CONNECTION_WINDOW_BYTES: usize = 32 * MIB;
@@ -107,9 +101,6 @@ pub const SEEN_TIME: Duration = Duration::from_secs(20);
 pub const NUMBERS_BEHIND_MAX: u64 = 10_000;
 /// The part of an author's budget that repeated messages share.
 pub const REPEATED_PART: u64 = 8;
-
-/// Bytes of what a program says of itself; a longer statement is not read.
-pub const STATEMENT_BYTES: usize = 4 * KIB;
 
 /// Commands other than messages that wait for the driver.
 pub const CONTROL_COMMANDS: usize = 256;
@@ -213,6 +204,16 @@ pub(crate) const NEIGHBOURS: Budget = Budget {
     message_cost_bytes: PEERS * 32,
     received_bytes_per_second: 16 * 1024,
     received_burst_bytes: 200 * 1024,
+    ..COSIGNATURES
+};
+
+/// What a program says of itself, which it does every second: ten a second, and 64 at once. Those that a line or this
+/// node has held up are thus read through at once, and the last of them is of now.
+pub const STATEMENTS: Budget = Budget {
+    message_bytes: 4 * KIB,
+    message_cost_bytes: 4 * KIB,
+    received_bytes_per_second: 40 * 1024,
+    received_burst_bytes: 256 * 1024,
     ..COSIGNATURES
 };
 

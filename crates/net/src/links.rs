@@ -16,42 +16,51 @@ use std::{
 
 use libp2p::{Stream, swarm::ConnectionId};
 use tokio::{
-    sync::mpsc,
+    sync::{mpsc, watch},
     task::{AbortHandle, JoinSet},
 };
 
 use self::{
-    lanes::{Inbox, Neighbours, Outgoing},
+    lanes::{Inbox, Outgoing},
     streams::Lane,
 };
-use crate::{
-    exchange::claims_too_much,
-    identity::PeerName,
-    limits::{self, Budget},
-    topic::Topic,
-};
+use crate::{exchange::claims_too_much, identity::PeerName, limits, topic::Topic};
 
 /// What the driver has to know of the links.
 pub(crate) enum LinkEvent {
     /// A peer has named its neighbours.
     Heard,
+    /// A peer has said something of itself.
+    Stated(PeerName),
     /// A stream has ended, and only a new connection brings another.
     Broken(ConnectionId),
     /// A peer has claimed a frame above the limit.
     TooLong(PeerName),
 }
 
+/// Where news of a peer has come.
+type Source = (PeerName, ConnectionId, Lane);
+
 /// The links with all peers that are connected.
 pub(crate) struct Links {
     own: PeerName,
+    /// What this node's program says of itself to a peer that has just connected.
+    statement: Arc<Vec<u8>>,
+    /// The keys of the peers that are connected, one after the other.
+    neighbours: watch::Sender<Arc<Vec<u8>>>,
     links: BTreeMap<PeerName, Link>,
     tasks: JoinSet<LinkEvent>,
-    lists: (mpsc::Sender<Neighbours>, mpsc::Receiver<Neighbours>),
+    news_sender: mpsc::Sender<(Source, Vec<u8>)>,
+    news: mpsc::Receiver<(Source, Vec<u8>)>,
 }
 
 struct Link {
     connection: ConnectionId,
-    outgoing: BTreeMap<Lane, Outgoing>,
+    outgoing: BTreeMap<Topic, Outgoing>,
+    /// What this node says of itself to the peer.
+    own_statement: watch::Sender<Arc<Vec<u8>>>,
+    /// What the peer has last said of itself, until that is taken.
+    statement: Option<Vec<u8>>,
     /// The peers that it is connected with, once it has said so.
     neighbours: Option<BTreeSet<PeerName>>,
     tasks: Vec<AbortHandle>,
@@ -64,13 +73,17 @@ impl Drop for Link {
 }
 
 impl Links {
-    pub(crate) fn new(own: PeerName) -> Self {
-        Self { own, links: BTreeMap::new(), tasks: JoinSet::new(), lists: mpsc::channel(limits::PEERS) }
+    pub(crate) fn new(own: PeerName, statement: Vec<u8>) -> Self {
+        let (news_sender, news) = mpsc::channel(limits::PEERS);
+        let (neighbours, links, tasks) = Default::default();
+        Self { own, statement: Arc::new(statement), neighbours, links, tasks, news_sender, news }
     }
 
     /// A connection has opened, whose link has no stream yet.
     pub(crate) fn connected(&mut self, peer: PeerName, connection: ConnectionId) {
-        self.links.insert(peer, Link { connection, outgoing: BTreeMap::new(), neighbours: None, tasks: Vec::new() });
+        let own_statement = watch::Sender::new(Arc::clone(&self.statement));
+        let (outgoing, statement, neighbours, tasks) = Default::default();
+        self.links.insert(peer, Link { connection, outgoing, own_statement, statement, neighbours, tasks });
         self.tell_neighbours();
     }
 
@@ -86,31 +99,48 @@ impl Links {
 
     /// Writes to `stream` from now on what is sent on a lane.
     pub(crate) fn write(&mut self, peer: PeerName, lane: Lane, stream: Stream) {
-        let budget = match lane {
-            Lane::Messages(topic) => Budget::of(topic),
-            Lane::Neighbours => limits::NEIGHBOURS,
+        let Some(link) = self.links.get_mut(&peer) else { return };
+        let latest = match lane {
+            Lane::Messages(topic) => {
+                let (outgoing, writing) = Outgoing::to(stream, lane.budget());
+                link.outgoing.insert(topic, outgoing);
+                return self.spawn(peer, writing);
+            }
+            Lane::Neighbours => self.neighbours.subscribe(),
+            Lane::Statements => link.own_statement.subscribe(),
         };
-        let (outgoing, writing) = Outgoing::to(stream, budget);
-        if lane == Lane::Neighbours {
-            outgoing.push(&self.neighbours());
-        }
-        self.links.get_mut(&peer).and_then(|link| link.outgoing.insert(lane, outgoing));
-        self.spawn(peer, writing);
+        self.spawn(peer, lanes::write_news(stream, lane.budget(), latest));
     }
 
     pub(crate) fn read_messages(&mut self, stream: Stream, inbox: Inbox) {
         self.spawn(inbox.author, lanes::read_messages(stream, inbox));
     }
 
-    pub(crate) fn read_neighbours(&mut self, peer: PeerName, stream: Stream) {
-        self.spawn(peer, lanes::read_neighbours(stream, peer, self.lists.0.clone()));
+    /// Reads a lane on which a peer tells of its neighbours, or of itself.
+    pub(crate) fn read_news(&mut self, peer: PeerName, lane: Lane, stream: Stream) {
+        let Some(link) = self.links.get(&peer) else { return };
+        let inbox = ((peer, link.connection, lane), self.news_sender.clone());
+        self.spawn(peer, lanes::read_news(stream, lane.budget(), inbox));
+    }
+
+    /// Tells one peer, or all, what this node now says of itself.
+    pub(crate) fn state(&self, to: Option<PeerName>, statement: Vec<u8>) {
+        let statement = Arc::new(statement);
+        for link in self.of(to) {
+            link.own_statement.send_replace(Arc::clone(&statement));
+        }
+    }
+
+    /// What a peer has last said of itself, if that is new.
+    pub(crate) fn take_statement(&mut self, peer: PeerName) -> Option<Vec<u8>> {
+        self.links.get_mut(&peer)?.statement.take().filter(|statement| !statement.is_empty())
     }
 
     /// Whether what is sent on the links reaches every node that gossip would.
     pub(crate) fn reach_all(&self) -> bool {
         let is_reached = |peer: &PeerName| *peer == self.own || self.links.contains_key(peer);
         let is_whole = |link: &Link| {
-            link.outgoing.len() == Lane::ALL.len()
+            link.outgoing.len() == Topic::ALL.len()
                 && link.neighbours.as_ref().is_some_and(|it| it.iter().all(is_reached))
         };
         !self.links.is_empty() && self.links.values().all(is_whole)
@@ -119,23 +149,35 @@ impl Links {
     /// Sends a message to one peer, or to all; whether one of them had room for it.
     pub(crate) fn send(&self, to: Option<PeerName>, topic: Topic, bytes: Vec<u8>) -> bool {
         let frame = Arc::new(bytes);
-        let links = self.links.iter().filter(|(peer, _)| to.is_none_or(|to| to == **peer));
-        let lanes = links.filter_map(|(_, link)| link.outgoing.get(&Lane::Messages(topic)));
+        let lanes = self.of(to).filter_map(|link| link.outgoing.get(&topic));
         lanes.fold(false, |is_sent, lane| lane.push(&frame) | is_sent)
     }
 
     /// Waits for the next thing that happens on a link.
     pub(crate) async fn next(&mut self) -> LinkEvent {
         tokio::select! {
-            Some((peer, list)) = self.lists.1.recv() => {
-                if let Some(link) = self.links.get_mut(&peer) {
-                    link.neighbours = list.as_chunks().0.iter().map(|key| PeerName::of_key(key).ok()).collect();
-                }
-                LinkEvent::Heard
-            }
+            Some((source, bytes)) = self.news.recv() => self.on_news(source, bytes),
             // A task that was aborted belonged to a connection that is gone.
             Some(ended) = self.tasks.join_next() => ended.unwrap_or(LinkEvent::Heard),
         }
+    }
+
+    fn on_news(&mut self, (peer, connection, lane): Source, bytes: Vec<u8>) -> LinkEvent {
+        // After a new connection it may be another program, with other neighbours.
+        let Some(link) = self.links.get_mut(&peer).filter(|link| link.connection == connection) else {
+            return LinkEvent::Heard;
+        };
+        if lane == Lane::Statements {
+            link.statement = Some(bytes);
+            return LinkEvent::Stated(peer);
+        }
+        link.neighbours = bytes.as_chunks().0.iter().map(|key| PeerName::of_key(key).ok()).collect();
+        LinkEvent::Heard
+    }
+
+    /// The link with one peer, or all.
+    fn of(&self, to: Option<PeerName>) -> impl Iterator<Item = &Link> {
+        self.links.iter().filter(move |(peer, _)| to.is_none_or(|to| to == **peer)).map(|(_, link)| link)
     }
 
     fn spawn(&mut self, peer: PeerName, work: impl Future<Output = io::Result<()>> + Send + 'static) {
@@ -149,18 +191,8 @@ impl Links {
         }));
     }
 
-    /// The keys of the peers that are connected, one after the other.
-    fn neighbours(&self) -> Arc<Vec<u8>> {
-        Arc::new(self.links.keys().filter_map(|peer| peer.key().ok()).flatten().collect())
-    }
-
-    fn tell_neighbours(&mut self) {
-        let list = self.neighbours();
-        for link in self.links.values() {
-            // A peer that has missed a list would go by an old one for good.
-            if link.outgoing.get(&Lane::Neighbours).is_some_and(|lane| !lane.push(&list)) {
-                self.tasks.spawn(std::future::ready(LinkEvent::Broken(link.connection)));
-            }
-        }
+    fn tell_neighbours(&self) {
+        self.neighbours
+            .send_replace(Arc::new(self.links.keys().filter_map(|peer| peer.key().ok()).flatten().collect()));
     }
 }

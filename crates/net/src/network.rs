@@ -11,7 +11,7 @@ use crate::{
     error::Error,
     event::{Events, event_queues},
     gossip,
-    handle::{Counters, Handle, check_set, command_queues},
+    handle::{Counters, Handle, check_set, check_statement, command_queues},
     identity::{Identity, Peer},
     limits,
     topic::PerTopic,
@@ -27,7 +27,7 @@ pub struct Config {
     pub listen: SocketAddr,
     /// The set: validators and observers. The node itself may be among them.
     pub peers: Vec<Peer>,
-    /// What this node's program says of itself to every node that asks.
+    /// What this node's program says of itself to every node that connects.
     pub statement: Vec<u8>,
 }
 
@@ -41,6 +41,7 @@ impl Network {
     /// It stops when every `Handle`, or the `Events`, are gone.
     pub fn start(identity: &Identity, config: Config) -> Result<(Handle, Events), Error> {
         check_set(&config.peers)?;
+        check_statement(&config.statement)?;
         let behaviour = Behaviour::new(identity, config.ledger)?;
         let mut swarm = Swarm::new(transport(identity)?, behaviour, identity.peer_name().id(), swarm_config());
         swarm

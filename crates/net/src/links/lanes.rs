@@ -9,7 +9,7 @@ use libp2p::{
     futures::{AsyncWrite, AsyncWriteExt as _, io::BufWriter},
 };
 use tokio::{
-    sync::{OwnedSemaphorePermit, Semaphore, mpsc},
+    sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch},
     time::{Instant, sleep_until},
 };
 
@@ -19,7 +19,7 @@ use crate::{
     exchange::{read_frame, write_frame},
     handle::{Counters, count},
     identity::PeerName,
-    limits::{self, Budget},
+    limits::Budget,
     topic::Topic,
 };
 
@@ -103,13 +103,30 @@ pub(super) async fn read_messages(stream: Stream, inbox: Inbox) -> io::Result<()
     }
 }
 
-/// A peer, and the keys of its neighbours.
-pub(super) type Neighbours = (PeerName, Vec<u8>);
+/// Writes what `latest` holds, and again whenever that changes. What is outdated before its turn is left out.
+pub(super) async fn write_news(
+    stream: impl AsyncWrite + Unpin,
+    budget: Budget,
+    mut latest: watch::Receiver<Arc<Vec<u8>>>,
+) -> io::Result<()> {
+    let mut stream = BufWriter::new(stream);
+    latest.mark_changed();
+    while latest.changed().await.is_ok() {
+        let frame = Arc::clone(&latest.borrow_and_update());
+        write_frame(&mut stream, &frame, budget.message_bytes).await?;
+        stream.flush().await?;
+    }
+    Ok(())
+}
 
-/// Hands on each list of its neighbours that `peer` sends.
-pub(super) async fn read_neighbours(stream: Stream, peer: PeerName, lists: mpsc::Sender<Neighbours>) -> io::Result<()> {
-    let mut incoming = Incoming::new(stream, limits::NEIGHBOURS);
-    while lists.send((peer, incoming.next().await?)).await.is_ok() {}
+/// Hands on each frame of a stream, with where it is `from`.
+pub(super) async fn read_news<F: Copy>(
+    stream: Stream,
+    budget: Budget,
+    (from, news): (F, mpsc::Sender<(F, Vec<u8>)>),
+) -> io::Result<()> {
+    let mut incoming = Incoming::new(stream, budget);
+    while news.send((from, incoming.next().await?)).await.is_ok() {}
     Ok(())
 }
 
@@ -144,5 +161,18 @@ mod tests {
         }
         drop(writing);
         assert_eq!(writes, [b"\0\0\0\x08proposal\0\0\0\x04vote".as_slice(), b"\0\0\0\x05later"]);
+    }
+
+    #[test]
+    fn of_news_the_latest_leaves_and_once_only() {
+        let (mut writes, latest) = (Vec::new(), watch::Sender::new(Arc::new(b"first".to_vec())));
+        let stream = AllowStdIo::new(Writes(&mut writes));
+        let mut writing = Box::pin(write_news(stream, Budget::of(Topic::Agreement), latest.subscribe()));
+        for news in [[].as_slice(), &["outdated", "last"], &[]] {
+            news.iter().for_each(|frame| drop(latest.send_replace(Arc::new(frame.as_bytes().to_vec()))));
+            assert!(writing.as_mut().now_or_never().is_none());
+        }
+        drop(writing);
+        assert_eq!(writes, [b"\0\0\0\x05first".as_slice(), b"\0\0\0\x04last"]);
     }
 }

@@ -19,7 +19,12 @@ use libp2p::{
 };
 use plenary_core::Digest;
 
-use crate::{error::Error, identity::PeerName, topic::Topic};
+use crate::{
+    error::Error,
+    identity::PeerName,
+    limits::{self, Budget},
+    topic::Topic,
+};
 
 /// What a stream carries. Each has its own, so that records hold up no votes.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -28,20 +33,32 @@ pub(crate) enum Lane {
     Messages(Topic),
     /// The peers that the sender is connected with, whenever they change.
     Neighbours,
+    /// What the sender says of itself.
+    Statements,
 }
 
 impl Lane {
-    pub(crate) const ALL: [Self; 4] = [
+    pub(crate) const ALL: [Self; 5] = [
         Self::Messages(Topic::Agreement),
         Self::Messages(Topic::Cosignatures),
         Self::Messages(Topic::Records),
         Self::Neighbours,
+        Self::Statements,
     ];
 
     const fn name(self) -> &'static str {
         match self {
             Self::Messages(topic) => topic.name(),
             Self::Neighbours => "neighbours",
+            Self::Statements => "statements",
+        }
+    }
+
+    pub(crate) const fn budget(self) -> Budget {
+        match self {
+            Self::Messages(topic) => Budget::of(topic),
+            Self::Neighbours => limits::NEIGHBOURS,
+            Self::Statements => limits::STATEMENTS,
         }
     }
 
@@ -49,7 +66,7 @@ impl Lane {
     const fn version(self) -> u8 {
         match self {
             Self::Messages(Topic::Records) => 2,
-            Self::Messages(Topic::Agreement | Topic::Cosignatures) | Self::Neighbours => 1,
+            Self::Messages(Topic::Agreement | Topic::Cosignatures) | Self::Neighbours | Self::Statements => 1,
         }
     }
 }

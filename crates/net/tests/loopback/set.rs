@@ -1,7 +1,7 @@
 //! What an honest set does.
 
 use plenary_core::hash::Digest;
-use plenary_net::{Event, RequestFailure, RequestKind, Topic};
+use plenary_net::{Error, Event, RequestFailure, RequestKind, Topic, limits::STATEMENTS};
 
 use crate::nodes::{Node, connected, ledger};
 
@@ -38,7 +38,7 @@ async fn the_longest_message_arrives() {
         nodes[0].handle.publish(topic, vec![7; limit]).unwrap();
         nodes[1].until_message(topic, sender, &vec![7; limit]).await;
         let refused = nodes[0].handle.publish(topic, vec![7; limit + 1]);
-        assert_eq!(refused, Err(plenary_net::Error::TooLong { found: limit + 1, limit }));
+        assert_eq!(refused, Err(Error::TooLong { found: limit + 1, limit }));
     }
 }
 
@@ -209,24 +209,49 @@ async fn a_statement_reaches_whom_it_is_for() {
     }
 }
 
-/// The two questions of a new connection may still be open. No answer comes between these: the test has one thread.
+/// A node forgets what it knows of a peer as that connects.
 #[tokio::test]
-async fn a_peer_hears_the_first_statements_and_no_more_until_it_has_answered() {
-    let mut nodes = connected(&[96, 97]).await;
+async fn a_statement_comes_after_the_news_of_its_connection() {
+    let mut node = Node::start(96).await;
+    let mut others = Vec::new();
+    for seed in 150..158 {
+        others.push(Node::start(seed).await);
+    }
+    node.handle.set_peers(others.iter().map(Node::peer).collect()).unwrap();
+    others.iter().for_each(|other| other.handle.set_peers(vec![node.peer_without_address()]).unwrap());
+    for other in &others {
+        let is_connection = |event: &Event| match event {
+            Event::Connected { peer } if *peer == other.name => Some(true),
+            Event::Stated { peer, .. } if *peer == other.name => Some(false),
+            _ => None,
+        };
+        assert!(node.until("is connected", is_connection).await);
+        assert!(!node.until("hears a statement", is_connection).await);
+    }
+}
+
+#[tokio::test]
+async fn the_last_of_many_statements_is_heard_and_none_after_a_later_one() {
+    let mut nodes = connected(&[97, 98]).await;
     let number = |event: &Event| match event {
         Event::Stated { bytes, .. } if bytes.len() == 1 => Some(bytes[0]),
         _ => None,
     };
-    (0..20).for_each(|number| nodes[0].handle.state(None, vec![number]).unwrap());
-    let mut heard = Vec::new();
-    for _ in 0..3 {
-        heard.push(nodes[1].until("hears a statement", number).await);
+    (0..=200).for_each(|number| nodes[0].handle.state(None, vec![number]).unwrap());
+    let mut last = None;
+    while last != Some(200) {
+        let next = Some(nodes[1].until("hears a statement", number).await);
+        assert!(last < next, "{next:?} after {last:?}");
+        last = next;
     }
-    heard.sort_unstable();
-    assert_eq!(heard, [0, 1, 2]);
-    // This comes behind the answers.
-    nodes[1].handle.state(None, vec![20]).unwrap();
-    nodes[0].until("has its answers", number).await;
-    nodes[0].handle.state(None, vec![21]).unwrap();
-    assert_eq!(nodes[1].until("is told again", number).await, 21);
+}
+
+/// Peers would cut off whoever sent it.
+#[tokio::test]
+async fn a_statement_that_is_too_long_does_not_leave() {
+    let (mut nodes, limit) = (connected(&[99, 100]).await, STATEMENTS.message_bytes);
+    assert!(matches!(nodes[0].handle.state(None, vec![7; limit + 1]), Err(Error::TooLong { .. })));
+    nodes[0].handle.state(None, vec![7; limit]).unwrap();
+    let longest = Event::Stated { peer: nodes[0].name, bytes: vec![7; limit] };
+    nodes[1].until("hears the longest", |event| (*event == longest).then_some(())).await;
 }

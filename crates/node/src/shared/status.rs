@@ -219,9 +219,7 @@ impl StatusCell {
                 (peer.heartbeat, peer.at) = (Some((came, heartbeat.votes)), Some(now));
                 peer.read_clock(ClockReading { said: heartbeat.clock.0, at: now, came });
             }
-            // The statement that opens a connection has no heartbeat, and may come after the first that has one.
-            let before = peer.program.as_ref().and_then(|statement| statement.heartbeat);
-            peer.program = statement.map(|new| Statement { heartbeat: new.heartbeat.or(before), ..new });
+            peer.program = statement;
         });
     }
 
@@ -236,7 +234,7 @@ impl StatusCell {
             let peer = status.peer(peer);
             peer.height = peer.height.max(height);
             peer.at = Some(now);
-            // A heartbeat needs an answer of this node, and so waits while its line is full; a message does not.
+            // A message shows as well as a heartbeat that its loop moves, and on a full line may come first.
             peer.heartbeat = peer.heartbeat.map(|(_, votes)| (Instant::now(), votes));
         });
     }
@@ -345,9 +343,9 @@ mod tests {
             cell.stated(peer, Some(Statement { heartbeat, ..Statement::own(Edition::NEWEST) }), now);
             cell.get().peers[&peer].abstains()
         };
-        assert_eq!([Some(true), None, Some(false), Some(true)].map(abstains_after), [true, true, false, true]);
+        assert_eq!([None, Some(true), Some(false), Some(true)].map(abstains_after), [false, true, false, true]);
         cell.connected(peer, now);
-        assert!(!abstains_after(None));
+        assert!(!cell.get().peers[&peer].abstains());
     }
 
     #[test]
