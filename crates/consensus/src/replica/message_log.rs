@@ -40,7 +40,7 @@ pub(crate) enum Logged {
     Equivocation(Box<Evidence>),
 }
 
-/// The votes and proposals of one height. Their signatures are valid.
+/// The votes and proposals of one height. Their signatures are valid, but for those that were put off.
 #[derive(Debug)]
 pub(crate) struct MessageLog {
     /// The validators of the height.
@@ -49,18 +49,26 @@ pub(crate) struct MessageLog {
     heads: BTreeMap<Round, Vec<ProposalHead>>,
     /// Votes beyond the horizon: of each author and step, the one with the highest round.
     beyond: BTreeMap<(ValidatorKey, Step), Vote>,
+    /// Votes that may be forged and count for nothing, in places where there is no other.
+    put_off: BTreeMap<(ValidatorKey, Round, Step), Vote>,
     /// The rounds and steps (none for proposals) for which a contradiction was proven.
     proven: BTreeMap<ValidatorKey, BTreeSet<(Round, Option<Step>)>>,
 }
 
 impl MessageLog {
     pub(crate) fn new(set: Arc<ValidatorSet>) -> Self {
-        let (votes, heads, beyond, proven) = Default::default();
-        Self { set, votes, heads, beyond, proven }
+        let (votes, heads, beyond, put_off, proven) = Default::default();
+        Self { set, votes, heads, beyond, put_off, proven }
     }
 
     /// Whether `vote` can be added. Its signature is checked last, since that costs most.
-    pub(crate) fn check_vote(&self, vote: &Vote, signatures: &mut SignatureCache) -> Checked {
+    ///
+    /// Another vote that was put off in its place goes into the log first, if it is valid: the two may be evidence.
+    pub(crate) fn check_vote(&mut self, vote: &Vote, signatures: &mut SignatureCache) -> Checked {
+        let other = self.put_off.remove(&(vote.author, vote.round, vote.step)).filter(|other| other != vote);
+        if let Some(other) = other.filter(|other| signatures.verify_vote(other)) {
+            self.insert(other);
+        }
         if !self.set.contains(&vote.author) || self.is_redundant(vote) {
             return Checked::Idle;
         }
@@ -74,9 +82,26 @@ impl MessageLog {
         has_turn && head.round <= horizon && !self.has_proposal(head) && signatures.verify_proposal(head)
     }
 
-    /// Whether `vote` would be the first of a validator in its round and step.
-    pub(crate) fn has_place_for(&self, vote: &Vote) -> bool {
-        self.set.contains(&vote.author) && self.noted(vote).is_none()
+    /// Keeps a vote within the horizon without verifying it; false unless it is alone in its place.
+    pub(crate) fn put_off(&mut self, vote: &Vote) -> bool {
+        let has_place = self.set.contains(&vote.author) && self.noted(vote).is_none();
+        has_place && self.put_off.entry((vote.author, vote.round, vote.step)).or_insert_with(|| vote.clone()) == vote
+    }
+
+    /// Takes those votes of `author` into the log that were put off and are valid.
+    pub(crate) fn verify_put_off(&mut self, author: &ValidatorKey, signatures: &mut SignatureCache) {
+        let votes = Vec::from_iter(self.put_off.extract_if(.., |(of, ..), _| of == author).map(|(_, vote)| vote));
+        votes.into_iter().filter(|vote| signatures.verify_vote(vote)).for_each(|vote| self.insert(vote));
+    }
+
+    /// Whether `vote` is a prevote that changes nothing for `me`: a quorum has said the same, and `me` has precommitted.
+    pub(crate) fn is_surplus(&self, vote: &Vote, me: ValidatorKey) -> bool {
+        let precommits = self.votes.get(&(vote.round, Step::Precommit));
+        let has_precommitted = precommits.is_some_and(|precommits| precommits.contains_key(&me));
+        vote.step == Step::Prevote
+            && vote.author != me
+            && has_precommitted
+            && self.set.quorum() <= self.count_equal(vote)
     }
 
     /// Whether the log has this vote, or could learn nothing from it.

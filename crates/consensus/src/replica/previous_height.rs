@@ -3,13 +3,9 @@
 //! The votes beyond a quorum nearly always come late, and are of no use unless their authors vote once more. So such a
 //! vote is verified when a second one comes for the same round and step.
 
-use std::collections::{BTreeMap, btree_map::Entry};
-
-use plenary_core::ValidatorKey;
-
 use crate::{
     event::Effect,
-    message::{Message, Step, Vote},
+    message::Message,
     replica::message_log::{Checked, Logged, MessageLog},
     round::Round,
     signature_cache::SignatureCache,
@@ -19,13 +15,11 @@ use crate::{
 pub(super) struct PreviousHeight {
     log: MessageLog,
     horizon: Round,
-    /// Of each validator's steps up to the horizon that the log has no vote for, one that may be forged.
-    unverified: BTreeMap<(ValidatorKey, Round, Step), Vote>,
 }
 
 impl PreviousHeight {
     pub(super) const fn new(log: MessageLog, horizon: Round) -> Self {
-        Self { log, horizon, unverified: BTreeMap::new() }
+        Self { log, horizon }
     }
 
     /// The contradictions that a message about this height shows.
@@ -38,7 +32,7 @@ impl PreviousHeight {
         };
         let (horizon, mut logged) = (self.horizon, Vec::new());
         for vote in votes.iter().filter(|vote| vote.round <= horizon) {
-            if self.puts_off(vote, signatures) {
+            if self.log.put_off(vote) {
                 continue;
             }
             match self.log.check_vote(vote, signatures) {
@@ -55,26 +49,5 @@ impl PreviousHeight {
             Logged::New | Logged::Known => None,
         };
         logged.into_iter().filter_map(contradiction).collect()
-    }
-
-    /// Keeps a vote that is alone in its place. Another one that was kept there goes into the log, if it is valid.
-    fn puts_off(&mut self, vote: &Vote, signatures: &mut SignatureCache) -> bool {
-        if !self.log.has_place_for(vote) {
-            return false;
-        }
-        match self.unverified.entry((vote.author, vote.round, vote.step)) {
-            Entry::Vacant(place) => {
-                place.insert(vote.clone());
-                true
-            }
-            Entry::Occupied(kept) if kept.get() == vote => true,
-            Entry::Occupied(kept) => {
-                let kept = kept.remove();
-                if self.log.check_vote(&kept, signatures) == Checked::New {
-                    self.log.add_vote(&kept, self.horizon);
-                }
-                false
-            }
-        }
     }
 }

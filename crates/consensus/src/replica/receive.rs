@@ -52,6 +52,10 @@ impl Replica {
     }
 
     fn receive_vote(&mut self, vote: Vote) {
+        // Up to a third of all prevotes come too late to count, and just before the precommits.
+        if self.voter.key().is_some_and(|me| self.state.log.is_surplus(&vote, me)) && self.state.log.put_off(&vote) {
+            return;
+        }
         if self.state.log.check_vote(&vote, &mut self.signatures) == Checked::New {
             self.add_vote(vote);
         }
@@ -239,6 +243,7 @@ impl Replica {
         }
         self.answers.retain(|key| self.tip.knows(key));
         self.answers.add(request, now);
+        self.state.log.verify_put_off(author, &mut self.signatures);
         let response = self.voter.respond(request, self.last_vote_of(author), self.last_head_of(author));
         if let Some(response) = response {
             self.outbox.broadcast(Message::DoubleSignResponse(Box::new(response)));
