@@ -27,7 +27,7 @@ use tracing::{debug, error};
 use self::{
     choice::{Uncosigned, begins_stretch},
     closing::EpochClosing,
-    cosigning::{CosignatureCollector, CosigningError, CosigningMessage},
+    cosigning::{Came, CosignatureCollector, CosigningError, CosigningMessage},
     witnesses::{WitnessReply, Witnesses},
 };
 use crate::{
@@ -261,9 +261,14 @@ impl Checkpoints {
     }
 
     /// Takes what another node says of the heads that it has cosigned, or of a whole checkpoint.
-    pub(crate) fn receive(&mut self, author: PeerName, bytes: &[u8]) -> Result<Result<(), CosigningError>, NodeError> {
+    pub(crate) fn receive(
+        &mut self,
+        author: PeerName,
+        bytes: &[u8],
+        came: Came,
+    ) -> Result<Result<(), CosigningError>, NodeError> {
         let _stage = self.shared.stages.enter(Stage::Cosign);
-        let head = match self.cosignatures.receive(bytes) {
+        let head = match self.cosignatures.receive(bytes, came) {
             Ok(CosigningMessage::Cosigned(head)) => head,
             Ok(CosigningMessage::Whole(checkpoint)) => return self.receive_checkpoint(*checkpoint),
             // A node that is behind does not know the keys of the epochs to come.

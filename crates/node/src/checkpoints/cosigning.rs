@@ -64,6 +64,15 @@ pub(crate) enum CosigningMessage {
     Whole(Box<Checkpoint>),
 }
 
+/// How a message has come.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Came {
+    /// Over a link: it goes no further.
+    Directly,
+    /// It is passed on if all of it holds.
+    ByGossip,
+}
+
 /// What was given under one head, by cosigners of one epoch.
 #[derive(Default)]
 struct HeadSignatures {
@@ -138,7 +147,7 @@ impl CosignatureCollector {
         let cosignature = Cosignature::sign(&cosigner.name, &cosigner.secret, now, &body);
         let log = LogSignature::sign(origin, &cosigner.log, &body);
         let message = WireMessage::Cosigned { head, line: cosignature.to_string(), log: log.to_string() };
-        self.keep(head, epoch, (cosignature, log));
+        self.keep(head, epoch, (cosignature, Some(log)));
         let bytes = codec::encode::<MESSAGE_BYTES_MAX, _>(&message).ok()?;
         if self.is_closing(&head, epoch) {
             self.own_closing = Some(bytes.clone());
@@ -163,7 +172,7 @@ impl CosignatureCollector {
     }
 
     /// Takes what another node says; a cosignature is kept, if it holds.
-    pub(crate) fn receive(&mut self, bytes: &[u8]) -> Result<CosigningMessage, CosigningError> {
+    pub(crate) fn receive(&mut self, bytes: &[u8], came: Came) -> Result<CosigningMessage, CosigningError> {
         let (head, line, log) = match codec::decode::<MESSAGE_BYTES_MAX, _>(bytes)? {
             WireMessage::Cosigned { head, line, log } => (head, line, log),
             WireMessage::Whole(text) => {
@@ -180,11 +189,15 @@ impl CosignatureCollector {
         };
         let (epoch, key, log_key, origin) = self.epochs.iter().find_map(known).ok_or(CosigningError::NoSeat)?;
         let body = checkpoint::body(&origin, &head);
-        let log_holds = log_key.is_some_and(|key| log.verify(&key, &body));
+        let is_wanted = head.size > self.done || self.is_closing(&head, epoch);
+        // A checkpoint has one line of the log's key. Any further one is dropped unread, unless it is passed on.
+        let has_log = self.heads.get(&(head.size, head.root, epoch)).is_some_and(|signatures| signatures.log.is_some());
+        let log = (came == Came::ByGossip || (is_wanted && !has_log)).then_some(log);
+        let log_holds = log.as_ref().is_none_or(|log| log_key.is_some_and(|key| log.verify(&key, &body)));
         if !cosignature.verify(&key, &body) || !log_holds {
             return Err(CosigningError::Invalid);
         }
-        if head.size > self.done || self.is_closing(&head, epoch) {
+        if is_wanted {
             self.keep(head, epoch, (cosignature, log));
         }
         Ok(CosigningMessage::Cosigned(head))
@@ -218,7 +231,7 @@ impl CosignatureCollector {
         });
     }
 
-    fn keep(&mut self, head: TreeHead, epoch: u64, (cosignature, log): (Cosignature, LogSignature)) {
+    fn keep(&mut self, head: TreeHead, epoch: u64, (cosignature, log): (Cosignature, Option<LogSignature>)) {
         let name = cosignature.name.clone();
         let of_seat: Vec<_> = self
             .heads
@@ -236,7 +249,7 @@ impl CosignatureCollector {
         let signatures = self.heads.entry((head.size, head.root, epoch)).or_default();
         signatures.cosignatures.insert(name, cosignature);
         // Any will do: it carries no trust.
-        signatures.log.get_or_insert(log);
+        signatures.log = signatures.log.take().or(log);
     }
 }
 
@@ -245,7 +258,7 @@ mod tests {
     use ed25519_dalek::SigningKey;
     use plenary_core::{CosignerKey, Digest, LogKey, Policy, Seat};
 
-    use super::*;
+    use super::{Came::*, *};
     use crate::signer::Cosigner;
 
     const NAMES: [&str; 4] = ["a", "b", "c", "d"];
@@ -299,11 +312,11 @@ mod tests {
         let now = Moment::parse("2019-08-01T12:00:00Z").unwrap();
         ours.cosign(head(7), 0, now).unwrap();
         assert_eq!(ours.complete(head(7), 0), None);
-        let mut hear = |name: &str| ours.receive(&node(name).cosign(head(7), 0, now).unwrap()).unwrap();
+        let mut hear = |name: &str| ours.receive(&node(name).cosign(head(7), 0, now).unwrap(), Directly).unwrap();
         assert_eq!(hear("b"), CosigningMessage::Cosigned(head(7)));
         hear("b");
         assert_eq!(ours.complete(head(7), 0), None);
-        ours.receive(&node("c").cosign(head(7), 0, now).unwrap()).unwrap();
+        ours.receive(&node("c").cosign(head(7), 0, now).unwrap(), Directly).unwrap();
         assert_eq!(ours.complete(head(8), 0), None);
         let checkpoint = ours.complete(head(7), 0).unwrap();
         assert_eq!(checkpoint.verify(&policy(0)), Ok(()));
@@ -315,12 +328,52 @@ mod tests {
         let now = Moment::parse("2019-08-01T12:00:00Z").unwrap();
         let mut stranger = node("e");
         let message = stranger.cosign(head(7), 0, now).unwrap();
-        assert_eq!(node("a").receive(&message), Err(CosigningError::NoSeat));
+        assert_eq!(node("a").receive(&message, Directly), Err(CosigningError::NoSeat));
         let mut altered = node("b").cosign(head(7), 0, now).unwrap();
         // After the kind of the message.
         altered[4] ^= 1;
-        assert_eq!(node("a").receive(&altered), Err(CosigningError::Invalid));
-        assert_eq!(node("a").receive(&[0xff; 9]), Err(CosigningError::Codec(CodecError::Malformed)));
+        assert_eq!(node("a").receive(&altered, Directly), Err(CosigningError::Invalid));
+        assert_eq!(node("a").receive(&[0xff; 9], Directly), Err(CosigningError::Codec(CodecError::Malformed)));
+    }
+
+    /// The cosignature of `name` for a head, with a line of the log's key that is for another.
+    fn with_wrong_log(name: &str, size: u64) -> Vec<u8> {
+        let lines = |size| {
+            let bytes = node(name).cosign(head(size), 0, crate::testing::NOW).unwrap();
+            let Ok(WireMessage::Cosigned { line, log, .. }) = codec::decode::<MESSAGE_BYTES_MAX, _>(&bytes) else {
+                panic!("no cosignature")
+            };
+            (line, log)
+        };
+        let message = WireMessage::Cosigned { head: head(size), line: lines(size).0, log: lines(0).1 };
+        codec::encode::<MESSAGE_BYTES_MAX, _>(&message).unwrap()
+    }
+
+    #[test]
+    fn a_line_of_the_log_s_key_is_verified_if_it_is_kept_or_passed_on() {
+        let (mut ours, taken) = (node("a"), || Ok(CosigningMessage::Cosigned(head(7))));
+        assert_eq!(ours.receive(&with_wrong_log("b", 7), Directly), Err(CosigningError::Invalid));
+        ours.cosign(head(7), 0, crate::testing::NOW).unwrap();
+        assert_eq!(ours.receive(&with_wrong_log("b", 7), ByGossip), Err(CosigningError::Invalid));
+        for name in ["b", "c"] {
+            assert_eq!(ours.receive(&with_wrong_log(name, 7), Directly), taken());
+        }
+        assert_eq!(ours.complete(head(7), 0).unwrap().verify(&policy(0)), Ok(()));
+        assert_eq!(ours.receive(&with_wrong_log("d", 7), ByGossip), Err(CosigningError::Invalid));
+        assert_eq!(ours.receive(&with_wrong_log("d", 7), Directly), taken());
+    }
+
+    #[test]
+    fn no_unread_line_takes_the_place_of_one_that_a_lying_seat_has_pushed_out() {
+        let (mut ours, now) = (node("a"), crate::testing::NOW);
+        for size in (7..).take(HEADS_PER_SEAT_MAX) {
+            ours.receive(&node("b").cosign(head(size), 0, now).unwrap(), Directly).unwrap();
+        }
+        ours.receive(&with_wrong_log("b", 7), Directly).unwrap();
+        for name in ["c", "d"] {
+            ours.receive(&node(name).cosign(head(7), 0, now).unwrap(), Directly).unwrap();
+        }
+        assert_eq!(ours.complete(head(7), 0).unwrap().verify(&policy(0)), Ok(()));
     }
 
     #[test]
@@ -328,7 +381,7 @@ mod tests {
         let now = Moment::parse("2019-08-01T12:00:00Z").unwrap();
         let mut ours = node("a");
         for size in 1..100 {
-            ours.receive(&node("b").cosign(head(size), 0, now).unwrap()).unwrap();
+            ours.receive(&node("b").cosign(head(size), 0, now).unwrap(), Directly).unwrap();
         }
         assert_eq!(ours.heads.len(), HEADS_PER_SEAT_MAX);
     }
@@ -345,20 +398,20 @@ mod tests {
         ours.cosign(head(7), 0, now).unwrap();
         for name in ["b", "c", "d"] {
             // Keys of the next epoch do not close this one, and a later checkpoint does not cover its close.
-            ours.receive(&turned(name).cosign(head(7), 1, now).unwrap()).unwrap();
-            ours.receive(&turned(name).cosign(head(9), 1, now).unwrap()).unwrap();
+            ours.receive(&turned(name).cosign(head(7), 1, now).unwrap(), Directly).unwrap();
+            ours.receive(&turned(name).cosign(head(9), 1, now).unwrap(), Directly).unwrap();
         }
         assert_eq!(ours.complete(head(7), 0), None);
         assert_eq!(ours.complete(head(9), 0), None);
         assert_eq!(ours.complete(head(9), 1).unwrap().verify(&policy(1)), Ok(()));
         for name in ["b", "c"] {
-            ours.receive(&turned(name).cosign(head(7), 0, now).unwrap()).unwrap();
+            ours.receive(&turned(name).cosign(head(7), 0, now).unwrap(), Directly).unwrap();
         }
         assert_eq!(ours.complete(head(7), 0).unwrap().verify(&policy(0)), Ok(()));
         assert_eq!(ours.own().len(), 1);
         ours.set_epochs(vec![keys("a", 1)], None);
         let late = turned("d").cosign(head(7), 0, now).unwrap();
-        assert_eq!(ours.receive(&late), Err(CosigningError::NoSeat));
+        assert_eq!(ours.receive(&late, Directly), Err(CosigningError::NoSeat));
     }
 
     #[test]
@@ -367,7 +420,7 @@ mod tests {
         let mut observer = CosignatureCollector::new(vec![EpochKeys { cosigner: None, ..keys("a", 0) }], 0);
         assert_eq!(observer.cosign(head(7), 0, now), None);
         for name in ["b", "c", "d"] {
-            observer.receive(&node(name).cosign(head(7), 0, now).unwrap()).unwrap();
+            observer.receive(&node(name).cosign(head(7), 0, now).unwrap(), Directly).unwrap();
         }
         assert_eq!(observer.complete(head(7), 0).unwrap().verify(&policy(0)), Ok(()));
     }

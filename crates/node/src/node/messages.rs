@@ -15,7 +15,7 @@ use super::{
     record_notes::RecordNote,
 };
 use crate::{
-    checkpoints::cosigning::CosigningError,
+    checkpoints::cosigning::{Came, CosigningError},
     clock,
     error::NodeError,
     peers::{publish_encoded, send_over_link},
@@ -65,7 +65,10 @@ impl Node {
     ) -> Result<(), NodeError> {
         let valid = match topic {
             Topic::Agreement => self.on_agreement(author, bytes, &id),
-            Topic::Cosignatures => self.checkpoints.receive(author, bytes)?.map_err(InvalidMessage::from),
+            Topic::Cosignatures => {
+                let came = if id.is_direct() { Came::Directly } else { Came::ByGossip };
+                self.checkpoints.receive(author, bytes, came)?.map_err(InvalidMessage::from)
+            }
             Topic::Records => match RecordNote::decode(bytes).filter(|_| id.is_direct()) {
                 Some(Ok(note)) => return self.on_note(author, &note),
                 Some(Err(error)) => Err(error.into()),
