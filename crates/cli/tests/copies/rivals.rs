@@ -57,12 +57,15 @@ async fn a_validator_that_sends_a_line_first_under_its_own_key_keeps_it_from_nob
     let record = author.record("wanted");
     // Behind one that can be taken, the wrong file is not let go while there is no quorum.
     let (sent, right) = ([author.registers("older"), forger.file(&record)], [author.file(&record)]);
-    for node in [FIRST, GIVEN] {
-        let has_both = async || {
-            seat.0.send(None, Topic::Records, message_of(&sent)).unwrap();
-            network.client(node).status().await.unwrap().waiting.0 == 2
-        };
-        network.until(&format!("the wrong file waits at {node}"), has_both).await;
+    // It comes after the one proposal that can be made until then, whose proposer would drop it.
+    for (file, waiting) in sent.chunks(1).zip(1..) {
+        for node in [FIRST, GIVEN] {
+            let has_it = async || {
+                seat.0.send(None, Topic::Records, message_of(file)).unwrap();
+                network.client(node).status().await.unwrap().waiting.0 == waiting
+            };
+            network.until(&format!("{waiting} files wait at {node}"), has_it).await;
+        }
     }
     seat::give(&network, GIVEN, &right).await;
     let lacking = note(LACKING, &vec![id_of(right[0].as_bytes())]);
