@@ -6,6 +6,7 @@ pub(crate) mod download;
 pub(crate) mod erasure;
 pub(crate) mod exchange;
 mod fresh;
+mod lacking;
 pub(crate) mod maintenance;
 pub(crate) mod mentions;
 pub(crate) mod pending;

@@ -64,6 +64,7 @@ impl Peers {
             abstains: self.shared.abstains(&status),
             clock: Text(clock::now()),
             decided: self.shared.store.head().height,
+            document_changes: status.document_changes,
             pending: status.pending.map(Text),
         };
         let statement = Statement { heartbeat: Some(heartbeat), ..Statement::own(self.shared.store.ledger().newest()) };

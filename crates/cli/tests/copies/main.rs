@@ -13,6 +13,7 @@
 mod author;
 mod backlog;
 mod liar;
+mod missing;
 #[path = "../hostile/network.rs"]
 #[expect(dead_code, reason = "a part of it is shared")]
 mod network;

@@ -13,6 +13,7 @@ use crate::{
     documents::{
         Documents,
         exchange::{ASKED_MAX, DocumentExchange, DocumentRequest},
+        lacking::{Holdings, Lacking},
     },
 };
 
@@ -27,6 +28,9 @@ const BYTES_PER_SECOND_MIN: u64 = 64 * 1_024;
 
 /// The time that a download may take beyond what that speed allows.
 const GRACE_MS: u64 = 20_000;
+
+/// How often a document is looked for whatever the others have answered: it may be just on its way to one of them.
+const EAGER_TRIES: u32 = 3;
 
 /// A document that is not here.
 #[derive(Clone, Copy, Debug)]
@@ -56,20 +60,22 @@ pub(crate) struct Downloader {
     exchange: Arc<DocumentExchange>,
     /// Which node is not asked for which document, and until when.
     avoided: BTreeMap<(PeerName, Digest, u64), Moment>,
+    lacking: Lacking,
     /// The node that is asked first, which is another one each time, so that none bears it all.
     turn: usize,
 }
 
 impl Downloader {
-    pub(crate) const fn new(documents: Arc<Documents>, exchange: Arc<DocumentExchange>) -> Self {
-        Self { documents, exchange, avoided: BTreeMap::new(), turn: 0 }
+    pub(crate) fn new(documents: Arc<Documents>, exchange: Arc<DocumentExchange>) -> Self {
+        Self { documents, exchange, avoided: BTreeMap::new(), lacking: Lacking::default(), turn: 0 }
     }
 
     /// Downloads what others have of `wanted`; what is left of it.
     pub(crate) async fn download(&mut self, mut wanted: Vec<Wanted>) -> Vec<Wanted> {
         let now = clock::now();
         self.avoided.retain(|_, until| now < *until);
-        let peers = peers(&self.documents);
+        let (status, peers) = (self.documents.shared.status.get(), peers(&self.documents));
+        self.lacking.renew(|peer| Holdings::of(&status, peer), now);
         self.turn = self.turn.wrapping_add(1);
         for at in 0..peers.len() {
             let turn = self.turn.wrapping_add(at).checked_rem(peers.len()).unwrap_or_default();
@@ -77,10 +83,11 @@ impl Downloader {
             let asked: Vec<Wanted> = wanted
                 .iter()
                 .filter(|wanted| !self.avoided.contains_key(&(peer, wanted.digest, wanted.bytes)))
+                .filter(|wanted| !self.lacking.contains(peer, &wanted.digest))
                 .take(ASKED_MAX)
                 .copied()
                 .collect();
-            for one in self.which_has(peer, &asked).await {
+            for one in self.which_has((peer, Holdings::of(&status, peer)), &asked).await {
                 // It was here already by another size that a record states.
                 if wanted.iter().all(|wanted| wanted.digest != one.digest) {
                     continue;
@@ -108,13 +115,22 @@ impl Downloader {
         wanted
     }
 
-    async fn which_has(&self, peer: PeerName, asked: &[Wanted]) -> Vec<Wanted> {
+    /// Those of the `asked` documents that a node has, whose `holdings` were known before the question.
+    async fn which_has(&mut self, (peer, holdings): (PeerName, Option<Holdings>), asked: &[Wanted]) -> Vec<Wanted> {
         if asked.is_empty() {
             return Vec::new();
         }
         let request = DocumentRequest::Have(asked.iter().map(|wanted| wanted.digest).collect());
         let answer = self.exchange.ask(peer, &request).await.unwrap_or_default();
-        asked.iter().zip(answer).filter(|(_, has)| *has == 1).map(|(wanted, _)| *wanted).collect()
+        let mut held = Vec::new();
+        for (wanted, has) in asked.iter().zip(answer) {
+            if has == 1 {
+                held.push(*wanted);
+            } else if let Some(holdings) = holdings.filter(|_| EAGER_TRIES <= wanted.tries) {
+                self.lacking.add((peer, holdings), wanted.digest, clock::now());
+            }
+        }
+        held
     }
 
     async fn download_from(&self, peer: PeerName, wanted: Wanted) -> Downloaded {

@@ -148,7 +148,7 @@ impl DocumentExchange {
         let shelf = &self.documents.shelf;
         match request {
             DocumentRequest::Have(digests) => {
-                // What nobody has, all nodes ask of all others each second, so the disk is spared that.
+                // What nobody has, all nodes ask of all others each second while blocks come, so the disk is spared that.
                 let is_here = |digest: &Digest| shelf.may_hold(digest) && shelf.size(digest).is_some();
                 let has = |digest: &Digest| is_here(digest) && self.may_have(peer, digest);
                 digests.iter().take(ASKED_MAX).map(|digest| u8::from(has(digest))).collect()

@@ -7,11 +7,12 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
+    mem,
     sync::Arc,
     time::{Duration, SystemTime},
 };
 
-use plenary_core::{genesis::Clock, hash::Digest, record::Name, time::Moment};
+use plenary_core::{Height, genesis::Clock, hash::Digest, record::Name, time::Moment};
 use plenary_procedure::execute::Base as _;
 use plenary_rpc::{
     limits,
@@ -84,6 +85,8 @@ struct Sweep {
 pub(crate) struct DocumentMaintenance {
     documents: Arc<Documents>,
     ledger: Arc<dyn LedgerView>,
+    /// The block up to which the last look has read the log, unless it left some of that unread.
+    read: Option<Height>,
     wanted: VecDeque<Wanted>,
     sweep: Sweep,
     scrubber: Scrubber,
@@ -102,6 +105,7 @@ impl DocumentMaintenance {
         Self {
             documents,
             ledger,
+            read: None,
             wanted: VecDeque::new(),
             sweep: Sweep::default(),
             scrubber: Scrubber::default(),
@@ -174,8 +178,10 @@ impl DocumentMaintenance {
         let _stage = self.documents.shared.stages.enter(Stage::Documents);
         let documents = Arc::clone(&self.documents);
         let unreadable = |error: StoreError| error.to_string();
+        let (height, mut read) = (documents.shared.store.head().height, None);
         for _ in 0..PARTS_MAX {
             if documents.read_on().map_err(unreadable)? {
+                read = Some(height);
                 break;
             }
         }
@@ -191,6 +197,9 @@ impl DocumentMaintenance {
         found.extend(self.scrubber.go_on(shelf, clock::now()).map_err(|error| error.to_string())?);
         // What came in is missing no more; while it came, it may have been erased.
         let arrived = shelf.take_arrived();
+        if mem::replace(&mut self.read, read) != Some(height) || !arrived.is_empty() {
+            documents.shared.status.update(|status| status.document_changes = status.document_changes.wrapping_add(1));
+        }
         self.wanted.retain(|wanted| !arrived.contains(&wanted.digest));
         found.extend(arrived);
         for digest in found {
@@ -249,7 +258,7 @@ impl DocumentMaintenance {
         match page.next {
             Some(next) => self.sweep.from = next,
             None => {
-                let Sweep { counts, usage, .. } = std::mem::take(&mut self.sweep);
+                let Sweep { counts, usage, .. } = mem::take(&mut self.sweep);
                 let rest = counts.named().saturating_mul(REST_OF_ONE_MS).clamp(REST_MS.0, REST_MS.1);
                 self.sweep.rests_until = now.plus_ms(rest);
                 self.documents.set_counts(counts, usage);

@@ -29,6 +29,9 @@ pub(crate) struct Heartbeat {
     /// The height of its last block; older programs do not say it.
     #[serde(default)]
     pub(crate) decided: Height,
+    /// How often since its start a document has come to it, or it has read blocks that may name some.
+    #[serde(default)]
+    pub(crate) document_changes: u64,
     /// The digest of its list of pending records, if it has any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) pending: Option<Text<Digest>>,

@@ -122,6 +122,8 @@ pub(crate) enum Trouble {
 /// How the node is, and the others as it knows them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Status {
+    /// How often what this node answers about documents may have changed.
+    pub(crate) document_changes: u64,
     /// The digest of the list of pending records, if there are any.
     pub(crate) pending: Option<Digest>,
     /// The last height that others have decided and this node has not, and since
@@ -338,6 +340,7 @@ mod tests {
                 abstains,
                 clock: Text(now),
                 decided: Height::LAST,
+                document_changes: 0,
                 pending: None,
             });
             cell.stated(peer, Some(Statement { heartbeat, ..Statement::own(Edition::NEWEST) }), now);
