@@ -17,7 +17,7 @@ use crate::{
 struct Empty {
     handle: Handle,
     changes: u64,
-    questions: mpsc::UnboundedReceiver<(PeerName, Vec<u8>)>,
+    questions: mpsc::Receiver<(PeerName, Vec<u8>)>,
     _tasks: JoinSet<()>,
 }
 
@@ -25,13 +25,13 @@ impl Empty {
     fn begin(network: &Network) -> Self {
         let (handle, mut events) = seat::take(network);
         let (mut documents, answering) = (events.documents().unwrap(), handle.clone());
-        let ((asked, questions), mut tasks) = (mpsc::unbounded_channel(), JoinSet::new());
+        let ((asked, questions), mut tasks) = (mpsc::channel(1_024), JoinSet::new());
         tasks.spawn(async move { while events.next().await.is_some() {} });
         tasks.spawn(async move {
             while let Some(Event::Request { peer, id, bytes }) = documents.recv().await {
                 // A question has 32 bytes for each document.
                 drop(answering.respond(id, vec![0; bytes.len() / 32]));
-                drop(asked.send((peer, bytes)));
+                drop(asked.send((peer, bytes)).await);
             }
         });
         Self { handle, changes: 0, questions, _tasks: tasks }
