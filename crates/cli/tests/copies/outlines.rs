@@ -45,6 +45,20 @@ async fn next_height(network: &Network, node: &str) -> Height {
     network.client(node).head().await.unwrap().height.height().unwrap().next().unwrap()
 }
 
+/// Has blocks decided until `node` is the first to propose the next one, and `so` is true.
+pub(crate) async fn decide_until_turn_of(network: &Network, node: &str, so: impl Fn() -> bool) {
+    let set = ValidatorSet::new(Vec::from_iter(VALIDATORS.map(|name| key(network, name)))).unwrap();
+    let author = Author::secretariat(network);
+    loop {
+        let height = next_height(network, FIRST).await;
+        if so() && set.proposer(height, Round::FIRST) == key(network, node) {
+            return;
+        }
+        let file = author.registers(&format!("member-{height}"));
+        assert_eq!(network.client(FIRST).submit(&file, PATIENCE).await.unwrap().state, SubmissionState::Final);
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_proposer_names_its_records_and_sends_them_to_who_asks_again_after_its_note() {
     let network = Network::start().await;
@@ -134,7 +148,6 @@ async fn who_lacks_the_records_of_an_outline_asks_its_sender_and_again_after_its
 #[tokio::test(flavor = "multi_thread")]
 async fn the_outline_of_a_block_that_was_proposed_before_needs_no_records() {
     let network = Network::found();
-    let set = ValidatorSet::new(Vec::from_iter(VALIDATORS.map(|name| key(&network, name)))).unwrap();
     let author = Author::secretariat(&network);
     for node in VALIDATORS {
         network.run_telling(node, "info,plenary::heard=trace");
@@ -143,11 +156,9 @@ async fn the_outline_of_a_block_that_was_proposed_before_needs_no_records() {
         network.until_ready(node).await;
         network.until_connected(node).await;
     }
-    // The first node is to propose next, and then to lack a quorum.
-    while set.proposer(next_height(&network, FIRST).await, Round::FIRST) != key(&network, FIRST) {
-        let file = author.registers(&format!("member-{}", next_height(&network, FIRST).await));
-        assert_eq!(network.client(FIRST).submit(&file, PATIENCE).await.unwrap().state, SubmissionState::Final);
-    }
+    // The first node is to propose next, and then to lack a quorum, without which it could not begin to sign.
+    let has_signed = || network.log(LAST).contains(&format!("author={}", key(&network, FIRST).to_hex()));
+    decide_until_turn_of(&network, FIRST, has_signed).await;
     network.kill(LAST);
     let (net, mut events) = seat::take(&network);
     seat::give(&network, FIRST, &[author.registers("undecided")]).await;
