@@ -22,6 +22,7 @@ mod reminders;
 mod rivals;
 mod seat;
 mod slow_lines;
+mod wrong_clock;
 
 use std::{fs, path::PathBuf};
 

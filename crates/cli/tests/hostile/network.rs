@@ -126,10 +126,15 @@ impl Network {
 
     /// Runs a node that tells as `much` as this filter lets through.
     pub(crate) fn run_telling(&self, name: &str, much: &str) {
+        self.run_with(name, &[("PLENARY_LOG", much)]);
+    }
+
+    /// Runs a node with these variables in its environment.
+    pub(crate) fn run_with(&self, name: &str, variables: &[(&str, &str)]) {
         let home = self.home(name);
         let log = OpenOptions::new().create(true).append(true).open(home.path().join("log")).unwrap();
         let mut command = Command::new(env!("CARGO_BIN_EXE_plenary"));
-        command.args(["start", "--home"]).arg(home.path()).env("PLENARY_LOG", much);
+        command.args(["start", "--home"]).arg(home.path()).envs(variables.iter().copied());
         let child = command.stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log).spawn().unwrap();
         self.children().insert(name.to_owned(), child);
     }

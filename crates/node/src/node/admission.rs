@@ -4,10 +4,7 @@ use std::sync::Arc;
 
 use plenary_consensus::Input;
 use plenary_core::VerifiedRecord;
-use plenary_procedure::{
-    execute::{Base, ExecuteError, Trial},
-    rules,
-};
+use plenary_procedure::execute::{Base, ExecuteError, Trial};
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::View;
 use tokio::sync::mpsc;
@@ -110,8 +107,8 @@ impl Node {
             refusal => refusal.map_err(NodeError::from_execute)?.or_else(|| self.shared.holds_back(record.raw())),
         };
         if let Some(refusal) = refusal {
-            // The signer would be told to set a clock that is right.
-            if refusal.rule().id == rules::L02.id && self.shared.has_wrong_clock(&self.shared.status.get()) {
+            // The signer would be told to set a clock that is right, or that a deadline has passed which has not.
+            if self.shared.has_wrong_clock(&self.shared.status.get()) {
                 return Ok(Err(ViewError::Unable("its clock is wrong")));
             }
             self.backlog.remove(&id);

@@ -93,12 +93,16 @@ impl BlockExecutor {
         self.ahead.get(&block.id()).is_some_and(|records| records.others.work_a_little())
     }
 
+    /// A node that lacks blocks, or whose clock is wrong, would refuse records that the others take.
+    fn may_refuse(&self) -> bool {
+        let status = self.shared.status.get();
+        status.behind.is_none() && !self.shared.has_wrong_clock(&status)
+    }
+
     /// Lets go of records that no block can take, and tells their senders; whether another waits, so that a height may
     /// begin.
     pub(crate) fn sift(&self, mempool: &mut Mempool, keep: Keep) -> Result<bool, NodeError> {
-        let status = self.shared.status.get();
-        let can_judge = status.behind.is_none() && !self.shared.has_wrong_clock(&status);
-        let keep = if can_judge { keep } else { Keep::All };
+        let keep = if self.may_refuse() { keep } else { Keep::All };
         let view = self.shared.store.view()?;
         let sifted = match inclusion::sift(self.shared.store.ledger(), &view, mempool, (keep, clock::now())) {
             // What cannot be judged here waits for a program that can.
@@ -127,13 +131,15 @@ impl BlockExecutor {
                 }
                 proposal => proposal?,
             };
+            if proposal.refused.is_empty() || !self.may_refuse() {
+                break proposal.block;
+            }
             // What cannot be taken makes room for what can, however much of it others have sent.
-            let is_last = proposal.block.is_some() || proposal.refused.is_empty();
             for (id, refusal) in proposal.refused {
                 mempool.remove(&id);
                 self.shared.submissions.settle(id, Settled::Refused(refusal));
             }
-            if is_last {
+            if proposal.block.is_some() {
                 break proposal.block;
             }
         };
