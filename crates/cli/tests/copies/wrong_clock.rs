@@ -1,6 +1,6 @@
 //! Records at a node whose clock is wrong.
 
-use std::time::Duration;
+use std::{fs, time::Duration};
 
 use plenary_consensus::{Message, wire};
 use plenary_core::{Moment, Record, record::id_of};
@@ -59,6 +59,10 @@ async fn put_clock_forward(network: &Network) {
         client.health().await.is_ok_and(|health| health.checks.iter().any(|it| it.name == "clock" && !it.holds))
     };
     network.until("it knows that its clock is wrong", knows).await;
+    // A killed process would leave these behind, and `faketime` fails when it is given the same number later.
+    for name in ["sem.faketime_sem", "faketime_shm"] {
+        drop(fs::remove_file(format!("/dev/shm/{name}_{}", network.pid(AHEAD))));
+    }
     let head = network.client(FIRST).head().await.unwrap().height;
     for node in [AHEAD, LAST] {
         let is_level = async || network.client(node).head().await.unwrap().height == head;
