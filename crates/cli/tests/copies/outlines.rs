@@ -49,7 +49,7 @@ async fn next_height(network: &Network, node: &str) -> Height {
 pub(crate) async fn decide_until_turn_of(network: &Network, node: &str, so: impl Fn() -> bool) {
     let set = ValidatorSet::new(Vec::from_iter(VALIDATORS.map(|name| key(network, name)))).unwrap();
     let author = Author::secretariat(network);
-    loop {
+    for _ in 0..1_000 {
         let height = next_height(network, FIRST).await;
         if so() && set.proposer(height, Round::FIRST) == key(network, node) {
             return;
@@ -57,6 +57,7 @@ pub(crate) async fn decide_until_turn_of(network: &Network, node: &str, so: impl
         let file = author.registers(&format!("member-{height}"));
         assert_eq!(network.client(FIRST).submit(&file, PATIENCE).await.unwrap().state, SubmissionState::Final);
     }
+    panic!("the turn of {node} does not come\n{}", network.logs());
 }
 
 #[tokio::test(flavor = "multi_thread")]

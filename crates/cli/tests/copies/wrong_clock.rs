@@ -108,6 +108,6 @@ async fn what_has_expired_by_that_clock_alone_waits_on() {
     }
     assert_eq!(client.status().await.unwrap().waiting.0, 1, "{}", network.logs());
     // A reminder would bring back what was dropped, but not undo a refusal.
-    let asked = client.submission(id_of(files[0].as_bytes()), Duration::ZERO).await;
-    assert!(!asked.as_ref().is_ok_and(|it| it.state == SubmissionState::Refused), "{asked:?}");
+    let asked = client.submission(id_of(files[0].as_bytes()), Duration::ZERO).await.unwrap();
+    assert_ne!(asked.state, SubmissionState::Refused, "{asked:?}");
 }
