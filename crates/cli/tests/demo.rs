@@ -10,19 +10,22 @@ mod regions;
 mod signatures;
 
 use std::{
+    collections::BTreeSet,
     fs,
     io::{BufRead as _, BufReader, Read as _},
     net::TcpListener,
     path::{Path, PathBuf},
     process::{Child, ChildStderr, Command, Output, Stdio},
     sync::{Mutex, MutexGuard},
+    time::Duration,
 };
 
 use plenary_cli::commands::testnet::{demo::history, network::Testnet};
 use plenary_core::signature::MemberKey;
 use plenary_procedure::values::Pid;
+use plenary_rpc::client::Client;
 use plenary_tests::{documents, others};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// One demonstration at a time: each looks for free ports.
 static ALONE: Mutex<()> = Mutex::new(());
@@ -190,8 +193,30 @@ fn the_history_is_played_kept_and_verified() {
     others_take_what_is_exported(&demo, home, &receipt);
     fs::write(&file, fs::read_to_string(&file).unwrap().replace("SYNTHETIC", "synthetic")).unwrap();
     check(home, &demo.ledger, &file, &receipt, 10);
+    senders_are_told_what_lists_say(&demo);
     members::check(&demo, home);
     goes_on(demo, home);
+}
+
+/// The answer to a sender is written by code of its own. One record of each type is asked for, with and without a waiver.
+#[tokio::main(flavor = "current_thread")]
+async fn senders_are_told_what_lists_say(demo: &Demo) {
+    let client = Client::new(&demo.url).unwrap();
+    let ask = async |method, params| client.call(method, params, Duration::ZERO).await.unwrap();
+    let (mut asked, mut params) = (BTreeSet::new(), json!({ "limit": 100 }));
+    loop {
+        let page = ask("ledger_listRecords", params.clone()).await;
+        for record in page["items"].as_array().unwrap() {
+            let is_waived = record["findings"].as_array().unwrap().iter().any(|it| it["result"] == "waived");
+            if asked.insert((record["type"].to_string(), is_waived)) {
+                let told = ask("ledger_getSubmission", json!({ "id": record["id"] })).await;
+                assert_eq!(told, json!({ "id": record["id"], "state": "final", "record": record }));
+            }
+        }
+        let Some(cursor) = page["next_cursor"].as_str() else { break };
+        params["cursor"] = cursor.into();
+    }
+    assert!(asked.len() > 30 && asked.iter().any(|(_, is_waived)| *is_waived), "{asked:?}");
 }
 
 /// Programs that others wrote take every signature of the history, and read who did what.

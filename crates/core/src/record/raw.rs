@@ -39,6 +39,12 @@ impl Heading {
         Self { at, expires, group, ledger, signed, signers, record_type: record.record_type.clone() }
     }
 
+    /// That of a record's line, for who needs neither its id nor its signatures.
+    pub fn of_line(line: &[u8]) -> Result<Self, RecordError> {
+        let scanned = str::from_utf8(line).ok().and_then(Self::scan);
+        Ok(scanned.map_or_else(|| Self::read(line), Ok)?.0)
+    }
+
     /// Reads a usual line, and finds its body. Only what `Record::from_line` would read is read here.
     fn scan(line: &str) -> Option<(Self, Range<usize>)> {
         let mut scanner = Scanner::new(line);
@@ -231,8 +237,9 @@ mod tests {
 
     /// Whether the short way reads `line`; it must then find what the long one does.
     fn is_scanned(line: &str) -> bool {
-        let scanned = Heading::scan(line);
-        scanned.inspect(|short| assert_eq!(Ok(short), Heading::read(line.as_bytes()).as_ref(), "{line}")).is_some()
+        let (scanned, long) = (Heading::scan(line), Heading::read(line.as_bytes()));
+        assert_eq!(Heading::of_line(line.as_bytes()).as_ref(), long.as_ref().map(|(heading, _)| heading), "{line}");
+        scanned.inspect(|short| assert_eq!(Ok(short), long.as_ref(), "{line}")).is_some()
     }
 
     #[test]

@@ -109,7 +109,7 @@ macro_rules! methods {
 
 pub(crate) use methods;
 
-fn to_json<T: Serialize>(answer: &T) -> Result<Json, Fault> {
+pub(super) fn to_json<T: Serialize>(answer: &T) -> Result<Json, Fault> {
     to_raw_value(answer).map_err(|_| Fault::new(Reason::INTERNAL, "the answer cannot be written as JSON"))
 }
 

@@ -16,7 +16,7 @@ use crate::{
     fault::Fault,
     methods::{
         Arguments,
-        ledger::submission::{self, SUBMIT, Submission},
+        ledger::submission::{self, Answer, SUBMIT},
         params::Given,
     },
     server::dispatch::{self, Table},
@@ -65,7 +65,7 @@ impl<'a> Submissions<'a> {
         let (begun, mut context) = (Instant::now(), table.context.clone());
         context.extensions = extensions;
         let results = submission::submit_all(&context, self.arguments, dispatch::deadline()).await;
-        let respond = |(id, result): (&Id<'_>, Result<Submission, Fault>)| {
+        let respond = |(id, result): (&Id<'_>, Result<Answer, Fault>)| {
             let response = match result.map(ResponsePayload::success) {
                 Ok(result) => MethodResponse::response(id.clone(), result, dispatch::answer_bytes_max()),
                 Err(fault) => MethodResponse::error(id.clone(), fault),

@@ -214,9 +214,12 @@ pub(crate) fn list_latest(view: &dyn View, arguments: &Arguments) -> Result<Page
 
 /// The record at `index`; none if the entry is the ledger's own.
 pub(crate) fn line_at(view: &dyn View, index: u64) -> Result<Option<RecordLine>, Fault> {
-    let unsound = || Fault::new(Reason::INTERNAL, "an entry within the log cannot be found");
-    let entry = view.entry(index)?.ok_or_else(unsound)?;
-    Ok(read_raw(&entry).map(|(file, outcome)| record_line(index, &file, outcome)))
+    Ok(read_raw(&entry_at(view, index)?).map(|(file, outcome)| record_line(index, &file, outcome)))
+}
+
+/// An entry that is known to be there.
+pub(super) fn entry_at(view: &dyn View, index: u64) -> Result<Vec<u8>, Fault> {
+    view.entry(index)?.ok_or_else(|| Fault::new(Reason::INTERNAL, "an entry within the log cannot be found"))
 }
 
 /// Reads a record's entry; none if the entry is the ledger's own.

@@ -12,14 +12,14 @@ use crate::{
     fault::{Fault, FaultData, timed_out},
     json::Hash,
     limits,
-    methods::{
-        Arguments, Context, Kind, Method, Reply,
-        ledger::record::{RecordLine, line_at},
-        methods, optional, required,
-    },
+    methods::{Arguments, Context, Kind, Method, Reply, ledger::record::RecordLine, methods, optional, required},
     reason::Reason,
     view::{self, View, ViewError},
 };
+
+pub(crate) use answer::Answer;
+
+mod answer;
 
 /// How far a record has come.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -85,7 +85,7 @@ pub(crate) fn methods() -> Vec<Method> {
     }
 }
 
-pub(crate) fn submit(context: Context, arguments: Arguments) -> Reply<Submission> {
+pub(crate) fn submit(context: Context, arguments: Arguments) -> Reply<Answer> {
     Box::pin(async move { submit_all(&context, vec![arguments], None).await.pop().unwrap_or_else(lost) })
 }
 
@@ -100,7 +100,7 @@ pub(crate) async fn submit_all(
     context: &Context,
     calls: Vec<Arguments>,
     limit: Option<Instant>,
-) -> Vec<Result<Submission, Fault>> {
+) -> Vec<Result<Answer, Fault>> {
     // Before anything is verified. A lone record is somebody's own act, and goes before the many of a program.
     if 1 < calls.len() && context.view.is_overloaded() {
         return vec![Err(ViewError::Full.into()); calls.len()];
@@ -152,23 +152,23 @@ async fn send_in(
 }
 
 /// The answer about a record that was sent in, once it has come to its end or the caller's wait has.
-async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>) -> Result<Submission, Fault> {
+async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>) -> Result<Answer, Fault> {
     let state = match (state, deadline) {
         (view::Submission::Pending | view::Submission::Unknown, Some(deadline)) => {
             context.view.settled(id, deadline).await?
         }
         (view::Submission::Pending | view::Submission::Unknown, None) => view::Submission::Pending,
-        (settled @ (view::Submission::Final { .. } | view::Submission::Refused(_)), _) => settled,
+        // Its entry may be old, and the disk slow.
+        (state @ view::Submission::Final { .. }, _) => {
+            return context.check_records(1, move |view| Answer::about(view, id, state)).await;
+        }
+        (refused @ view::Submission::Refused(_), _) => refused,
     };
     match state {
         view::Submission::Refused(refusal) => Err(refusal.into()),
-        // Nothing is to be read for an answer that only says how far it has come.
-        state @ (view::Submission::Unknown | view::Submission::Pending) => {
-            submission_answer(context.view.as_ref(), Hash(id), state)
-        }
-        // A block ends the wait of many at once, and a thread for each would cost more than their answers.
-        state @ view::Submission::Final { .. } => {
-            context.check_records(1, move |view| submission_answer(view, Hash(id), state)).await
+        // What has just become final is still in memory, and another thread would cost more than to read it here.
+        state @ (view::Submission::Unknown | view::Submission::Pending | view::Submission::Final { .. }) => {
+            Answer::about(context.view.as_ref(), id, state)
         }
     }
 }
@@ -183,7 +183,7 @@ fn look_at(view: &dyn View, file: &UnreadRecord<&str>) -> Result<Look, Fault> {
     }
 }
 
-pub(crate) fn submission(context: Context, arguments: Arguments) -> Reply<Submission> {
+pub(crate) fn submission(context: Context, arguments: Arguments) -> Reply<Answer> {
     Box::pin(async move {
         let absent = || Fault::new(Reason::MISSING_PARAM, "id is missing");
         let id = arguments.digest("id").ok_or_else(absent)?;
@@ -194,7 +194,7 @@ pub(crate) fn submission(context: Context, arguments: Arguments) -> Reply<Submis
                 None => context.view.submission(id).await?,
             },
         };
-        context.look_up(move |view| submission_answer(view, Hash(id), state)).await
+        context.look_up(move |view| Answer::about(view, id, state)).await
     })
 }
 
@@ -202,19 +202,4 @@ pub(crate) fn submission(context: Context, arguments: Arguments) -> Reply<Submis
 pub(crate) fn deadline(arguments: &Arguments) -> Option<Instant> {
     let ms = arguments.number("wait_ms").filter(|ms| *ms > 0)?;
     Instant::now().checked_add(Duration::from_millis(ms))
-}
-
-pub(crate) fn submission_answer(view: &dyn View, id: Hash, state: view::Submission) -> Result<Submission, Fault> {
-    let answer = |state| Submission { id, state, record: None, refusal: None };
-    Ok(match state {
-        view::Submission::Unknown => answer(SubmissionState::Unknown),
-        view::Submission::Pending => answer(SubmissionState::Pending),
-        view::Submission::Final { index } => {
-            Submission { record: line_at(view, index)?, ..answer(SubmissionState::Final) }
-        }
-        view::Submission::Refused(refusal) => {
-            let Fault { code, data } = refusal.into();
-            Submission { refusal: Some(RefusalLine { code, data: *data }), ..answer(SubmissionState::Refused) }
-        }
-    })
 }
