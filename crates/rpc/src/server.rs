@@ -22,7 +22,6 @@ use tokio::{
     sync::watch,
     time::{Instant, sleep, timeout},
 };
-use tower::ServiceExt as _;
 
 use crate::{
     fault::{self, Fault},
@@ -35,6 +34,7 @@ use crate::{
         connection::{Connection, Stop},
         connections::Connections,
         endpoint::Endpoint,
+        guard::Guard,
         host::Hosts,
         send_quota::SendQuota,
     },
@@ -55,6 +55,7 @@ pub(crate) mod depth;
 pub(crate) mod dispatch;
 pub(crate) mod endpoint;
 pub(crate) mod event_stream;
+pub mod guard;
 pub mod host;
 pub(crate) mod idle;
 pub(crate) mod ids;
@@ -77,16 +78,14 @@ pub fn router(view: Arc<dyn View>, limit: impl Into<Limit>) -> Router {
     let (mut context, limit) = (Context::new(view), limit.into());
     context.rate = limit.rate;
     let raw = RawValue::from_string(document.to_string()).unwrap_or_default();
-    let endpoint = Endpoint::new(context.clone(), methods::all(), raw, limit.limiter);
-    let tiles = tiles::routes(context, endpoint.clone());
+    let endpoint = Arc::new(Endpoint::new(context.clone(), methods::all(), raw, limit.limiter));
+    let tiles = tiles::routes(context, Arc::clone(&endpoint));
     let rpc = Router::new()
-        .route("/rpc", routing::post(endpoint::post).layer(middleware::from_fn(compression::gzip)))
+        .route("/rpc", routing::post(endpoint::post))
         .route("/rpc/ws", routing::get(websocket::open))
         .route("/events", routing::get(event_stream::open))
         .with_state(endpoint);
-    let documents = Router::new()
-        .route("/openrpc.json", routing::get(describe).layer(middleware::from_fn(compression::gzip)))
-        .with_state(document);
+    let documents = Router::new().route("/openrpc.json", routing::get(describe)).with_state(document);
     rpc.merge(tiles).merge(documents)
 }
 
@@ -115,11 +114,6 @@ async fn count(State((limit, weight)): State<(Limit, Weight)>, request: Request,
     response::refuse_at(request.uri().path(), StatusCode::TOO_MANY_REQUESTS, fault)
 }
 
-/// `router`, open only to requests for the names that the node answers to; each counts for whom it is made.
-pub fn guard(router: Router, hosts: Hosts) -> Router {
-    router.layer(middleware::from_fn_with_state(Arc::new(hosts), check_host))
-}
-
 /// Serves `router` on `listener` until `shutdown`, then lets open requests end.
 ///
 /// Connections are bounded in number, in the time that a request's headers may
@@ -128,7 +122,7 @@ pub fn guard(router: Router, hosts: Hosts) -> Router {
 /// that has kept the server waiting longest is cut off. HTTP/1.1 only, which
 /// every browser and tool speaks without TLS.
 pub async fn serve(listener: TcpListener, router: Router, hosts: Hosts, shutdown: impl Future<Output = ()> + Send) {
-    let (proxy, router) = (hosts.proxy, guard(router, hosts));
+    let (proxy, guard) = (hosts.proxy, Guard::new(router, hosts));
     let (mut connections, sending) = (Connections::new(), Quota::new(limits::SENDING_BYTES_MAX));
     let (stop, stopped) = watch::channel(());
     let mut shutdown = std::pin::pin!(shutdown);
@@ -149,7 +143,7 @@ pub async fn serve(listener: TcpListener, router: Router, hosts: Hosts, shutdown
                         let connection = Connection::new(stream, permit);
                         let stop = Stop(Some(stopped.clone()));
                         let quota = SendQuota::new(sending.clone(), holder);
-                        begin(&mut connections, connection, (router.clone(), client), quota, stop);
+                        begin(&mut connections, connection, (guard.clone(), client), quota, stop);
                     }
                     None => refuse(stream),
                 }
@@ -178,15 +172,15 @@ fn refuse(stream: TcpStream) {
 fn begin(
     connections: &mut Connections,
     connection: Connection,
-    (router, client): (Router, IpAddr),
+    (guard, client): (Guard, IpAddr),
     quota: SendQuota,
     stop: Stop,
 ) {
     let (holder, idle) = (connection.permit.holder, connection.idle.clone());
-    connections.serve(holder, idle, attend(connection, router, client, quota, stop));
+    connections.serve(holder, idle, attend(connection, guard, client, quota, stop));
 }
 
-async fn attend(connection: Connection, router: Router, client: IpAddr, quota: SendQuota, mut stop: Stop) {
+async fn attend(connection: Connection, guard: Guard, client: IpAddr, quota: SendQuota, mut stop: Stop) {
     let (own, idle) = (stop.clone(), connection.idle.clone());
     let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
         let mut request = RequestBody::of(request, idle.clone());
@@ -194,10 +188,10 @@ async fn attend(connection: Connection, router: Router, client: IpAddr, quota: S
         request.extensions_mut().insert(own.clone());
         request.extensions_mut().insert(quota.clone());
         let (quota, idle, path) = (quota.clone(), idle.clone(), request.uri().path().to_owned());
-        let answer = router.clone().oneshot(request);
+        let answer = guard.clone().answer(request);
         async move {
             let refuse = |fault| response::refuse_at(&path, response::status_of(&fault), fault);
-            let answer = quota.hold(endpoint::certain(answer.await)).unwrap_or_else(refuse);
+            let answer = quota.hold(answer.await).unwrap_or_else(refuse);
             Ok::<_, std::convert::Infallible>(ResponseBody::of(answer, idle))
         }
     });
@@ -221,27 +215,9 @@ async fn attend(connection: Connection, router: Router, client: IpAddr, quota: S
     }
 }
 
-/// Refuses what asks for a name that is not this node's, as a page of another
-/// site would by making its own name point here.
-async fn check_host(State(hosts): State<Arc<Hosts>>, mut request: Request, next: Next) -> Response {
-    if let Some(visitor) = hosts.visitor(client::address(request.extensions()), request.headers()) {
-        request.extensions_mut().insert(Client(visitor));
-    }
-    let mut named = request.headers().get_all(header::HOST).iter().map(|host| host.to_str().ok());
-    let host = named.next().flatten();
-    let is_single = named.next().is_none();
-    let target = request.uri().authority().map(|authority| authority.as_str());
-    let is_own = host.is_some_and(|host| hosts.admits(host)) && target.is_none_or(|target| hosts.admits(target));
-    if is_own && is_single {
-        return next.run(request).await;
-    }
-    let fault = Fault::new(Reason::UNKNOWN_HOST, hosts.refusal(host));
-    response::refuse_at(request.uri().path(), StatusCode::MISDIRECTED_REQUEST, fault)
-}
-
-async fn describe(State(document): State<Arc<str>>) -> Response {
+async fn describe(State(document): State<Arc<str>>, asked: HeaderMap) -> Response {
     let mut headers = HeaderMap::new();
     response::harden(&mut headers);
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-    (headers, document.to_string()).into_response()
+    compression::gzip(&asked, (headers, document.to_string()).into_response()).await
 }

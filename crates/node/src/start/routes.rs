@@ -46,16 +46,16 @@ pub(super) fn all(
     });
     let limited = |router| server::limited(router, limit.clone(), plenary_explorer::weight);
     let pending = server::pending::router(node.clone(), Arc::clone(pending)).map_err(NodeError::Random)?;
-    let open = server::router(node.clone(), limit.clone())
-        .merge(limited(site.pages().merge(pending)))
-        .merge(documents.router());
-    let guarded = match config.web.readers {
-        Visibility::Public => open,
+    let (interface, entrance) = (server::router(node.clone(), limit.clone()), limited(site.entrance()));
+    let pages = limited(site.pages().merge(pending)).merge(documents.router());
+    Ok(match config.web.readers {
+        // The interface is the same for all there, and need not look for a session.
+        Visibility::Public => interface.merge(with_sessions(pages.merge(entrance), sessions)),
         Visibility::Members | Visibility::Restricted => {
-            members_only(open, node.clone(), limit.clone()).map_err(NodeError::Random)?
+            let guarded = members_only(interface.merge(pages), node.clone(), limit.clone());
+            with_sessions(guarded.map_err(NodeError::Random)?.merge(entrance), sessions)
         }
-    };
-    Ok(with_sessions(guarded.merge(limited(site.entrance())), sessions))
+    })
 }
 
 /// The guests that a demonstration has left in the home, a line each: the key's file, the group, who it is, and a title.

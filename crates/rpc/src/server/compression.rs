@@ -6,9 +6,7 @@ use std::io::Write as _;
 
 use axum::{
     body::{Body, HttpBody as _, to_bytes},
-    extract::Request,
     http::{HeaderMap, HeaderValue, StatusCode, header},
-    middleware::Next,
     response::{IntoResponse as _, Response},
 };
 use flate2::{Compression, write::GzEncoder};
@@ -20,13 +18,12 @@ const SMALL_BYTES: u64 = 1_400;
 /// How many answers are packed at once; further ones go as they are.
 static PACKING: Semaphore = Semaphore::const_new(4);
 
-/// Packs the answer to a request, where that is wanted and worth it.
-pub(crate) async fn gzip(request: Request, next: Next) -> Response {
-    let is_wanted = takes_gzip(request.headers());
-    let (mut parts, body) = next.run(request).await.into_parts();
+/// Packs the answer to a request with the headers `asked`, where that is wanted and worth it.
+pub(crate) async fn gzip(asked: &HeaderMap, answer: Response) -> Response {
+    let (mut parts, body) = answer.into_parts();
     parts.headers.append(header::VARY, HeaderValue::from_static("accept-encoding"));
     let is_large = body.size_hint().exact().is_some_and(|bytes| SMALL_BYTES < bytes);
-    let Some(Ok(turn)) = (is_wanted && is_large).then(|| PACKING.try_acquire()) else {
+    let Some(Ok(turn)) = (is_large && takes_gzip(asked)).then(|| PACKING.try_acquire()) else {
         return Response::from_parts(parts, body);
     };
     let bytes = to_bytes(body, usize::MAX).await;

@@ -39,7 +39,7 @@ use crate::{
     reason::Reason,
     server::{
         body::{self, BodyError},
-        depth,
+        compression, depth,
         dispatch::{self, CallService, Table},
         host, ids,
         response::{harden, refuse},
@@ -52,7 +52,6 @@ use crate::{
 const NULL_BYTES: u64 = 4;
 
 /// Takes calls, over HTTP or a websocket, and answers them.
-#[derive(Clone)]
 pub(crate) struct Endpoint {
     /// Where calls are carried out.
     pub(crate) context: Context,
@@ -61,7 +60,7 @@ pub(crate) struct Endpoint {
     service: TowerService<Stack<CallLayer, Identity>, Identity>,
     limiter: Arc<RateLimiter>,
     /// The service ends when this is dropped.
-    _handle: Arc<ServerHandle>,
+    _handle: ServerHandle,
 }
 
 /// Puts a `CallService` before jsonrpsee's own dispatch.
@@ -95,7 +94,7 @@ impl Endpoint {
             .to_service_builder()
             .build(dispatch::registry(context.clone(), methods, document), stop);
         let streams = Arc::new(Semaphore::new(limits::STREAMS_MAX));
-        Self { context, streams, table, service, limiter, _handle: Arc::new(handle) }
+        Self { context, streams, table, service, limiter, _handle: handle }
     }
 
     /// The answer to a body that came from `client`; without content if there is nothing to answer.
@@ -196,14 +195,15 @@ fn too_many(fault: Fault) -> Response {
 }
 
 /// `POST /rpc`: a call or a batch of calls.
-pub(crate) async fn post(State(endpoint): State<Endpoint>, request: Request) -> Response {
+pub(crate) async fn post(State(endpoint): State<Arc<Endpoint>>, request: Request) -> Response {
     let (parts, body) = request.into_parts();
-    match admit(&parts.headers, body).await {
+    let answer = match admit(&parts.headers, body).await {
         Ok(body) => {
             endpoint.answer(body, client::address(&parts.extensions), &SendQuota::of(&parts.extensions), None).await
         }
         Err(refusal) => *refusal,
-    }
+    };
+    compression::gzip(&parts.headers, answer).await
 }
 
 /// Reads the body of a request that may be read.

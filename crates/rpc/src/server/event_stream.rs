@@ -3,7 +3,7 @@
 //! Server-Sent Events, where each has the place after it as its id: a browser
 //! that was cut off comes back with the last one, and the log is read from there.
 
-use std::{convert::Infallible, net::IpAddr};
+use std::{convert::Infallible, net::IpAddr, sync::Arc};
 
 use axum::{
     body::{Body, Bytes},
@@ -40,7 +40,7 @@ const RETRY_MS: u32 = 1_000;
 
 /// Answers with the events after `Last-Event-ID`, or after `after` of the query.
 pub(crate) async fn open(
-    State(endpoint): State<Endpoint>,
+    State(endpoint): State<Arc<Endpoint>>,
     Query(query): Query<Map<String, Value>>,
     request: Request,
 ) -> Response {
@@ -68,7 +68,7 @@ fn wanted(mut query: Map<String, Value>, headers: &HeaderMap) -> Value {
 
 /// Events for one client, as long as it takes them.
 struct EventStream {
-    endpoint: Endpoint,
+    endpoint: Arc<Endpoint>,
     client: IpAddr,
     stop: Stop,
     follower: Follower,
@@ -77,7 +77,7 @@ struct EventStream {
 }
 
 impl EventStream {
-    async fn open(endpoint: Endpoint, client: IpAddr, stop: Stop, wanted: Value) -> Result<Self, Fault> {
+    async fn open(endpoint: Arc<Endpoint>, client: IpAddr, stop: Stop, wanted: Value) -> Result<Self, Fault> {
         endpoint.count(client, 1)?;
         let permit = endpoint.stream_permit()?;
         let arguments = Arguments::read(&[AFTER, FILTER], Some(&wanted.to_string()))?;

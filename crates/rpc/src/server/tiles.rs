@@ -1,6 +1,6 @@
 //! The log as static files: `/checkpoint` and `/tile/…`, for readers of C2SP `tlog-tiles`.
 
-use std::net::IpAddr;
+use std::{net::IpAddr, sync::Arc};
 
 use axum::{
     Router,
@@ -27,11 +27,11 @@ const FOR_EVER: &str = "public, max-age=31536000, immutable";
 #[derive(Clone)]
 struct Tiles {
     context: Context,
-    endpoint: Endpoint,
+    endpoint: Arc<Endpoint>,
 }
 
 /// The routes; each request counts as a call.
-pub(crate) fn routes(context: Context, endpoint: Endpoint) -> Router {
+pub(crate) fn routes(context: Context, endpoint: Arc<Endpoint>) -> Router {
     Router::new()
         .route("/checkpoint", routing::get(checkpoint))
         .route("/tile/{*place}", routing::get(tile))

@@ -4,7 +4,7 @@
 //! events when the client has taken the last, so a client that does not read
 //! fills its own queue and not this machine's memory.
 
-use std::{future::ready, net::IpAddr};
+use std::{future::ready, net::IpAddr, sync::Arc};
 
 use axum::{
     body::Bytes,
@@ -36,7 +36,7 @@ use crate::{
 const REASON_BYTES_MAX: usize = 100;
 
 /// `GET /rpc/ws`: calls over a websocket.
-pub(crate) async fn open(State(endpoint): State<Endpoint>, request: Request) -> Response {
+pub(crate) async fn open(State(endpoint): State<Arc<Endpoint>>, request: Request) -> Response {
     let (mut parts, _) = request.into_parts();
     if let Err(refusal) = endpoint::check_origin(&parts.headers) {
         return *refusal;
@@ -53,7 +53,7 @@ pub(crate) async fn open(State(endpoint): State<Endpoint>, request: Request) -> 
 /// Answers an upgrade, and serves the websocket, which holds its `permit` until it ends.
 fn answer(
     upgrade: WebSocketUpgrade,
-    endpoint: Endpoint,
+    endpoint: Arc<Endpoint>,
     extensions: &Extensions,
     permit: OwnedSemaphorePermit,
 ) -> Response {
@@ -79,7 +79,7 @@ type CloseReason = (u16, String);
 
 /// The server's side of one websocket.
 struct Session {
-    endpoint: Endpoint,
+    endpoint: Arc<Endpoint>,
     client: IpAddr,
     subscriptions: Subscriptions,
     growth: watch::Receiver<u64>,

@@ -100,12 +100,18 @@ async fn pages_and_calls_share_a_limit() {
     assert_eq!(call(&router, "ledger_getHead", json!({})).await.status, 429, "the page was paid for");
 }
 
+/// `router` behind its guard.
+fn guarded(router: Router, hosts: Hosts) -> Router {
+    let guard = server::guard::Guard::new(router, hosts);
+    Router::new().fallback(async move |request| guard.answer(request).await)
+}
+
 #[tokio::test]
 async fn a_proxy_alone_is_believed_for_whom_it_calls() {
     let pages = Router::new().route("/page", axum::routing::get(async || "page"));
     let pages = server::limited(pages, Limit::from(Rate { per_second: 1, burst: 100 }), |_| 100);
     let hosts = Hosts::new(8645, None, "").unwrap().behind("192.0.2.1".parse().ok());
-    let router = server::guard(pages, hosts);
+    let router = guarded(pages, hosts);
     //  who calls, X-Forwarded-For, status: each visitor may see one page
     for (caller, headers, status) in [
         ("192.0.2.1", ["198.51.100.1"].as_slice(), 200),
@@ -134,7 +140,7 @@ async fn a_proxy_alone_is_believed_for_whom_it_calls() {
 async fn an_unknown_host_is_taught() {
     let hosts = Hosts::new(8645, None, "/etc/plenary/node.toml line 12").unwrap();
     let router = Router::new().route("/", axum::routing::get(async || "page")).merge(open(&Node::with(0)));
-    let router = server::guard(router, hosts);
+    let router = guarded(router, hosts);
     let get = |path: &str, host: &str| Request::get(path).header("host", host).body(Body::empty()).unwrap();
     let words = "this node answers to localhost:8645 only; to allow ledger.example.org set web.public_url \
                  (now from /etc/plenary/node.toml line 12)";
