@@ -66,7 +66,14 @@ use crate::{
     error::NodeError,
     home::journal::Loss,
     peers::Peers,
-    shared::{Shared, intake::Submit, stages::Stage, statement::Statement, status::Trouble, submissions::Settled},
+    shared::{
+        Shared,
+        intake::{Submit, Submitted},
+        stages::Stage,
+        statement::Statement,
+        status::Trouble,
+        submissions::Settled,
+    },
     signer::Signer,
     validators::Schedule,
 };
@@ -75,8 +82,8 @@ use crate::{
 enum Event {
     /// Something happened on the network.
     Net(Box<NetEvent>),
-    /// A member sent records.
-    Submit(Box<Submit>),
+    /// Members sent records.
+    Submit(Vec<Submit>),
     /// Records of another node have been verified.
     Verified,
     /// Blocks that were fetched wait for their turn.
@@ -92,7 +99,7 @@ enum Event {
 /// Where events come from.
 pub(crate) struct Sources {
     pub(crate) net: Events,
-    pub(crate) submit: mpsc::Receiver<Submit>,
+    pub(crate) submit: Submitted,
     pub(crate) witnesses: mpsc::Receiver<WitnessReply>,
     pub(crate) stop: watch::Receiver<bool>,
 }
@@ -168,7 +175,7 @@ impl Node {
             self.shared.watchdog.beat();
             match self.next(&mut sources).await {
                 Event::Net(event) => self.on_net(*event)?,
-                Event::Submit(submit) => self.on_submit(*submit, &mut sources.submit)?,
+                Event::Submit(submits) => self.on_submit(submits)?,
                 Event::Verified => self.take_arrivals(usize::MAX)?,
                 Event::Fetched => self.on_fetched(),
                 Event::Witness(reply) => self.checkpoints.receive_reply(&self.signer, &reply)?,
@@ -176,9 +183,7 @@ impl Node {
                 Event::Stop => return Ok(()),
             }
             // Before the replica, which may sync: the proposer waits for these.
-            if sources.submit.is_empty() || self.gossip.is_full() {
-                self.gossip.send(clock::now());
-            }
+            self.pass_records_on(&mut sources.submit)?;
             self.fill_in_outlines(&sources.net)?;
             if self.pacing.releases(self.mempool.len(), clock::now()) {
                 self.inputs.push_back(Input::RecordsWaiting);
@@ -198,7 +203,7 @@ impl Node {
         tokio::select! {
             _ = sources.stop.wait_for(|stop| *stop) => Event::Stop,
             event = sources.net.next() => event.map_or(Event::Stop, |event| Event::Net(Box::new(event))),
-            Some(submit) = sources.submit.recv() => Event::Submit(Box::new(submit)),
+            Some(submits) = sources.submit.next(self.gossip.due().is_some()) => Event::Submit(submits),
             () = self.verifiers.progress(), if !self.arrivals.is_empty() => Event::Verified,
             () = ready(()), if self.sync.is_catching_up() => Event::Fetched,
             Some(reply) = sources.witnesses.recv() => Event::Witness(Box::new(reply)),

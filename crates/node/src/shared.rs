@@ -24,7 +24,7 @@ use std::{
 use plenary_core::{Height, Moment, Name, ValidatorKey};
 use plenary_net::{PEERS, Peer, PeerName};
 use plenary_store::Store;
-use tokio::sync::{mpsc, watch};
+use tokio::sync::watch;
 
 use crate::{
     clock,
@@ -32,7 +32,7 @@ use crate::{
     shared::{
         cosigned::LastCosigned,
         counters::Counters,
-        intake::{Intake, Submit},
+        intake::{Intake, Submitted},
         stages::Stages,
         status::StatusCell,
         submissions::Submissions,
@@ -87,7 +87,7 @@ impl Shared {
         store: Store,
         (schedule, entries): (Schedule, BTreeMap<PeerName, SocketAddr>),
         signs: Option<ValidatorKey>,
-    ) -> (Arc<Self>, mpsc::Receiver<Submit>) {
+    ) -> (Arc<Self>, Submitted) {
         let (intake, submitted) = Intake::new();
         let validators = schedule.current.seats.iter().map(|seat| seat.validator.name.as_str());
         let shared = Self {

@@ -43,7 +43,7 @@ use crate::{
     opening::{Mode, OpenedHome, OpenedJournal},
     operations::{admin, backup, monitoring, publication::KeyPublication, supervisor::Supervisor},
     process,
-    shared::{Shared, intake::Submit, statement::Statement, status::Trouble},
+    shared::{Shared, intake::Submitted, statement::Statement, status::Trouble},
     signer::{Signer, SigningKeys},
     validators::Schedule,
     vault::{EntrustedVault, VaultMaintenance},
@@ -146,7 +146,7 @@ fn share(
     store: Store,
     schedule: (Schedule, BTreeMap<PeerName, SocketAddr>),
     trouble: Option<Trouble>,
-) -> Result<(Arc<NodeView>, mpsc::Receiver<Submit>), NodeError> {
+) -> Result<(Arc<NodeView>, Submitted), NodeError> {
     let config = &opened.config;
     let shelf = Shelf::open(&opened.home.documents(), config.documents.limits(config.disk_reserve()))?;
     let signs = trouble.is_none().then(|| opened.validator());

@@ -27,7 +27,12 @@ use crate::{
     clock,
     documents::{Documents, MENTIONS_MAX},
     dossiers::{self, archive::DossierArchive},
-    shared::{Shared, evidence, status::PeerStatus, submissions::Settled},
+    shared::{
+        Shared, evidence,
+        intake::{Admissions, Urgency},
+        status::PeerStatus,
+        submissions::Settled,
+    },
     validators::ValidatorSeat,
 };
 
@@ -72,6 +77,23 @@ impl NodeView {
             return Ok(Some(Submission::Pending));
         }
         Ok(self.shared.submissions.refusal(&id).map(Submission::Refused))
+    }
+
+    /// Gives records to the loop, unless no block can take them now.
+    async fn hand_in(&self, records: Vec<VerifiedRecord>, urgency: Urgency) -> Result<Admissions, ViewError> {
+        let at = self.shared.store.head().height;
+        if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
+            return Err(ViewError::Syncing { at, target });
+        }
+        let (reachable, missing) = self.shared.reach();
+        let needed = self.shared.schedule().current.policy.quorum();
+        if reachable.len() < needed {
+            return Err(ViewError::NoQuorum { reachable, missing, needed });
+        }
+        let answers = self.shared.intake.submit(&records, urgency).await?;
+        let pending = records.iter().zip(&answers).filter(|(_, answer)| matches!(answer, Ok(Submission::Pending)));
+        self.documents.expect(pending.map(|(record, _)| record.raw())).map_err(unreadable)?;
+        Ok(answers)
     }
 }
 
@@ -346,21 +368,11 @@ impl View for NodeView {
     }
 
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        Box::pin(async move {
-            let at = self.shared.store.head().height;
-            if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
-                return Err(ViewError::Syncing { at, target });
-            }
-            let (reachable, missing) = self.shared.reach();
-            let needed = self.shared.schedule().current.policy.quorum();
-            if reachable.len() < needed {
-                return Err(ViewError::NoQuorum { reachable, missing, needed });
-            }
-            let answers = self.shared.intake.submit(&records).await?;
-            let pending = records.iter().zip(&answers).filter(|(_, answer)| matches!(answer, Ok(Submission::Pending)));
-            self.documents.expect(pending.map(|(record, _)| record.raw())).map_err(unreadable)?;
-            Ok(answers)
-        })
+        Box::pin(self.hand_in(records, Urgency::Prompt))
+    }
+
+    fn submit_patiently(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
+        Box::pin(self.hand_in(records, Urgency::Patient))
     }
 
     fn submission(&self, id: Digest) -> Answer<'_, Submission> {

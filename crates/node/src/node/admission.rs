@@ -7,36 +7,41 @@ use plenary_core::VerifiedRecord;
 use plenary_procedure::execute::{Base, ExecuteError, Trial};
 use plenary_rpc::view::{Submission, ViewError};
 use plenary_store::View;
-use tokio::sync::mpsc;
 
 use super::{Node, inclusion, mempool::MempoolError};
 use crate::{
     clock,
     error::NodeError,
     shared::{
-        intake::{Admissions, Submit},
+        intake::{Admissions, Submit, Submitted},
         stages::Stage,
         submissions::Settled,
     },
 };
 
-/// Once so many records that members sent were looked at in one turn, further ones wait for the next.
-const SUBMITS_AT_ONCE: usize = 32;
-
 impl Node {
-    /// Answers who has sent `first`, and some who wait behind.
-    pub(super) fn on_submit(&mut self, first: Submit, others: &mut mpsc::Receiver<Submit>) -> Result<(), NodeError> {
+    /// Answers who has sent these records.
+    pub(super) fn on_submit(&mut self, submits: Vec<Submit>) -> Result<(), NodeError> {
         let _stage = self.shared.stages.enter(Stage::Admit);
-        let (mut records, mut senders, mut next) = (Vec::new(), Vec::new(), Some(first));
-        while let Some(submit) = next {
+        let (mut records, mut senders) = (Vec::new(), Vec::new());
+        for submit in submits {
             senders.push((submit.answer, submit.records.len()));
             records.extend(submit.records);
-            next = (records.len() < SUBMITS_AT_ONCE).then(|| others.try_recv().ok()).flatten();
         }
         let mut admissions = self.admit(records)?.into_iter();
         for (answer, count) in senders {
             // The member may have gone.
             drop(answer.send(admissions.by_ref().take(count).collect()));
+        }
+        Ok(())
+    }
+
+    /// Sends the others the message of records once it is due, with those that have waited for it.
+    pub(super) fn pass_records_on(&mut self, submitted: &mut Submitted) -> Result<(), NodeError> {
+        let now = clock::now();
+        if self.gossip.is_full() || (self.gossip.is_due(now) && !submitted.is_pressing()) {
+            submitted.take_patient().map_or(Ok(()), |submits| self.on_submit(submits))?;
+            self.gossip.flush(now);
         }
         Ok(())
     }

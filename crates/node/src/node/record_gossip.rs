@@ -61,12 +61,10 @@ impl RecordGossip {
         (!self.outgoing.is_empty()).then(|| self.sent.plus_ms(PAUSE_MS))
     }
 
-    /// Sends what is there, unless the last message was sent just before and more may come in.
-    pub(crate) fn send(&mut self, now: Moment) {
+    /// Whether there is anything to send, and the last message was not sent just before.
+    pub(crate) fn is_due(&self, now: Moment) -> bool {
         let is_early = self.sent <= now && now.ms_since(self.sent) < PAUSE_MS;
-        if !is_early || self.is_full() {
-            self.flush(now);
-        }
+        !self.outgoing.is_empty() && !is_early
     }
 
     /// Sends what is there.

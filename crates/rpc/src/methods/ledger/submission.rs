@@ -106,11 +106,13 @@ pub(crate) async fn submit_all(
         return vec![Err(ViewError::Full.into()); calls.len()];
     }
     let deadlines: Vec<_> = calls.iter().map(deadline).collect();
+    // The parts of a batch are sent in one after the other, so each would wait anew.
+    let is_patient = matches!(deadlines.as_slice(), [Some(_)]);
     let (mut sent, mut calls) = (Vec::with_capacity(calls.len()), calls.into_iter());
     while 0 < calls.len() {
         let some: Vec<_> = calls.by_ref().take(limits::RECORDS_AT_ONCE).collect();
         let count = some.len();
-        sent.extend(send_in(context, some, limit).await.unwrap_or_else(|fault| vec![Err(fault); count]));
+        sent.extend(send_in(context, some, is_patient, limit).await.unwrap_or_else(|fault| vec![Err(fault); count]));
     }
     let answer = |(sent, deadline): (Result<Sent, Fault>, _)| async move {
         within(limit, settle(context, sent?, deadline)).await
@@ -129,6 +131,7 @@ async fn within<T>(limit: Option<Instant>, work: impl Future<Output = Result<T, 
 async fn send_in(
     context: &Context,
     calls: Vec<Arguments>,
+    is_patient: bool,
     limit: Option<Instant>,
 ) -> Result<Vec<Result<Sent, Fault>>, Fault> {
     let looks = context.check_records(calls.len(), move |view| {
@@ -139,7 +142,11 @@ async fn send_in(
     let new: Vec<_> = looks.iter().flatten().filter_map(|(_, _, record)| record.clone()).collect();
     let count = new.len();
     let admit = async {
-        let admitted = if new.is_empty() { Vec::new() } else { context.view.submit_all(new).await? };
+        let admitted = match (count, is_patient) {
+            (0, _) => Vec::new(),
+            (_, true) => context.view.submit_patiently(new).await?,
+            (_, false) => context.view.submit_all(new).await?,
+        };
         Ok(Vec::from_iter(admitted.into_iter().map(|admitted| admitted.map_err(Fault::from))))
     };
     let mut admitted = within(limit, admit).await.unwrap_or_else(|fault| vec![Err(fault); count]).into_iter();
