@@ -197,9 +197,8 @@ pub struct Client {
 }
 
 #[derive(Deserialize)]
-struct Answer<'a> {
-    #[serde(borrow)]
-    result: Option<&'a RawValue>,
+struct Answer<T> {
+    result: Option<T>,
     error: Option<ErrorMember>,
 }
 
@@ -356,7 +355,7 @@ impl Client {
     /// `ledger_submitRecord` for many records in one batch, none of which is waited for; an answer for each
     pub async fn submit_all(&self, records: &[&str]) -> Result<Vec<Result<Submission, ClientError>>, ClientError> {
         let (_, body) = self.send(Sent::submissions(records), CALL_TIMEOUT).await?;
-        let Ok(answers) = serde_json::from_slice::<Vec<Answer<'_>>>(&body) else {
+        let Ok(answers) = serde_json::from_slice::<Vec<Answer<&RawValue>>>(&body) else {
             // A batch that is refused as a whole has one answer.
             return self.answer(&body).and_then(|_| Err(self.protocol(ProtocolProblem::Form)));
         };
@@ -471,15 +470,19 @@ impl Client {
         self.ask("rpc.discover", []).await
     }
 
-    /// Calls a method for a result of a known form.
-    async fn call_for<T: DeserializeOwned>(
+    /// Calls any method for a result of a known form, which may leave out what the caller does not need.
+    pub async fn call_for<T: DeserializeOwned>(
         &self,
         method: &str,
         params: Value,
         wait: Duration,
     ) -> Result<T, ClientError> {
         let (_, body) = self.send(Sent::call(&Call::new(method, params)), CALL_TIMEOUT.saturating_add(wait)).await?;
-        self.read(self.answer(&body)?)
+        // Nearly every answer is as it should be, which one reading tells.
+        match str::from_utf8(&body).map(serde_json::from_str) {
+            Ok(Ok(Answer { result: Some(result), error: None })) => Ok(result),
+            _ => self.read(self.answer(&body)?),
+        }
     }
 
     async fn ask<T: DeserializeOwned, const N: usize>(
@@ -520,7 +523,7 @@ impl Client {
         self.result(serde_json::from_slice(body).map_err(|_| self.protocol(ProtocolProblem::NotJsonRpc))?)
     }
 
-    fn result<'a>(&self, answer: Answer<'a>) -> Result<&'a RawValue, ClientError> {
+    fn result<'a>(&self, answer: Answer<&'a RawValue>) -> Result<&'a RawValue, ClientError> {
         match answer {
             Answer { error: Some(error), .. } => Err(refused(error)),
             Answer { result: Some(result), .. } => Ok(result),

@@ -16,7 +16,10 @@ use std::{
 use plenary_rpc::{
     answer::{Submission, SubmissionState},
     client::{Client, ClientError},
+    json::Hash,
 };
+use serde::Deserialize;
+use serde_json::json;
 use tokio::{
     sync::Semaphore,
     task::{JoinSet, spawn_blocking},
@@ -53,11 +56,24 @@ pub struct LatencyRun {
     pub batch: u16,
 }
 
+/// What a sender reads of the node's answer: it shares the cores with the nodes, and has no use for the findings.
+#[derive(Clone, Debug, Deserialize)]
+struct Progress {
+    id: Hash,
+    state: SubmissionState,
+}
+
 /// Connections to one node.
 struct Pool {
     url: String,
     idle: Mutex<Vec<Client>>,
     room: Semaphore,
+}
+
+impl From<Submission> for Progress {
+    fn from(Submission { id, state, .. }: Submission) -> Self {
+        Self { id, state }
+    }
 }
 
 impl LatencyRun {
@@ -158,12 +174,18 @@ async fn hand_in(
     records: &[String],
     followed: usize,
     due: Instant,
-) -> Result<Option<Submission>, ClientError> {
+) -> Result<Option<Progress>, ClientError> {
     let (mut rest, mut submission) = (Vec::from_iter(records.iter().map(String::as_str).enumerate()), None);
     loop {
         let answers = match records {
-            [record] => Ok(vec![client.submit(record, ASK).await]),
-            _ => client.submit_all(&Vec::from_iter(rest.iter().map(|(_, record)| *record))).await,
+            [record] => {
+                let params = json!({ "record": record, "wait_ms": ASK.as_millis() });
+                Ok(vec![client.call_for("ledger_submitRecord", params, ASK).await])
+            }
+            _ => {
+                let answers = client.submit_all(&Vec::from_iter(rest.iter().map(|(_, record)| *record))).await;
+                answers.map(|answers| answers.into_iter().map(|answer| answer.map(Progress::from)).collect())
+            }
         };
         let answers = answers.unwrap_or_else(|error| vec![Err(error); rest.len()]);
         for ((place, record), answer) in mem::take(&mut rest).into_iter().zip(answers) {
@@ -182,13 +204,13 @@ async fn hand_in(
 }
 
 /// Whether a record that was taken became final while it was waited for.
-async fn follow(client: &Client, submission: Option<Submission>) -> Result<bool, ClientError> {
+async fn follow(client: &Client, submission: Option<Progress>) -> Result<bool, ClientError> {
     let Some(mut submission) = submission else { return Ok(false) };
     for _ in 1..ASKED_MAX {
         if submission.state == SubmissionState::Final {
             break;
         }
-        submission = client.submission(submission.id.0, ASK).await?;
+        submission = client.submission(submission.id.0, ASK).await?.into();
     }
     Ok(submission.state == SubmissionState::Final)
 }
@@ -205,7 +227,7 @@ mod tests {
     use std::slice;
 
     use plenary_core::Digest;
-    use serde_json::{Value, json};
+    use serde_json::Value;
     use tokio::{
         io::{AsyncReadExt as _, AsyncWriteExt as _},
         net::TcpListener,
