@@ -73,15 +73,15 @@ impl Table {
         Self { params: params.chain([(DISCOVER, [].as_slice())]).collect(), context }
     }
 
-    pub(super) fn answered(&self, method: &'static str, begun: Instant, response: &MethodResponse) {
+    fn answered(&self, method: &'static str, begun: Instant, response: &MethodResponse) {
         self.context.view.answered(&Answered { method, code: response.as_error_code(), took: begun.elapsed() });
     }
 }
 
 /// An answer in a batch, with a permit for as long as it waits for the others.
-pub(super) type Kept = (MethodResponse, Option<Permit<IpAddr>>);
+type Kept = (MethodResponse, Option<Permit<IpAddr>>);
 
-pub(super) fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept {
+fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodResponse) -> Kept {
     match quota.map(|quota| quota.try_acquire(response.as_json().get().len())).transpose() {
         Ok(permit) => (response, permit.flatten()),
         Err(fault) => (MethodResponse::error(id, fault), None),
@@ -89,7 +89,7 @@ pub(super) fn keep(id: Id<'_>, quota: Option<&SendQuota>, response: MethodRespon
 }
 
 /// Makes one answer of those of a batch.
-pub(super) async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
+async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse {
     let mut answers = std::pin::pin!(answers);
     let (mut responses, mut permits) = (BatchResponseBuilder::new_with_limit(answer_bytes_max()), Vec::new());
     while let Some((answer, permit)) = answers.next().await {
@@ -104,7 +104,7 @@ pub(super) async fn gather(answers: impl Stream<Item = Kept>) -> MethodResponse 
     MethodResponse::from_batch(responses.finish())
 }
 
-pub(super) fn answer_bytes_max() -> usize {
+fn answer_bytes_max() -> usize {
     usize::try_from(limits::ANSWER_BYTES_MAX).unwrap_or(usize::MAX)
 }
 

@@ -13,8 +13,8 @@ use hyper::body::Body as _;
 use jsonrpsee::{
     core::middleware::RpcServiceBuilder,
     server::{
-        BatchRequestConfig, Server, ServerConfig, ServerHandle, StopHandle, TowerService,
-        http::response::from_method_response, stop_channel,
+        BatchRequestConfig, Server, ServerConfig, ServerHandle, StopHandle, TowerService, http::response::ok_response,
+        stop_channel,
     },
     types,
 };
@@ -148,7 +148,8 @@ impl Endpoint {
 
     async fn submit(&self, submissions: Submissions<'_>, client: IpAddr, extensions: Extensions) -> Admitted {
         self.count(client, submissions.count()).map_err(too_many)?;
-        Ok(from_method_response(submissions.answer(&self.table, extensions).await).map(Body::new))
+        let body = submissions.answer(&self.table, extensions).await.map_err(|_| lost())?;
+        Ok(ok_response(body).map(Body::new))
     }
 
     /// Hands a body to jsonrpsee, unless it is wrong as a whole, or one too many.
@@ -159,12 +160,7 @@ impl Endpoint {
         *request.method_mut() = axum::http::Method::POST;
         request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
         *request.extensions_mut() = extensions;
-        Ok(match self.service.clone().call(request).await {
-            Ok(response) => response.map(Body::new),
-            Err(_) => {
-                refuse(StatusCode::INTERNAL_SERVER_ERROR, Fault::new(Reason::INTERNAL, "the call was lost"), None)
-            }
-        })
+        Ok(self.service.clone().call(request).await.map_err(|_| lost())?.map(Body::new))
     }
 
     /// Counts calls of `client`, unless they are too many.
@@ -192,6 +188,10 @@ type Admitted = Result<Response, Box<Response>>;
 
 fn too_many(fault: Fault) -> Response {
     refuse(StatusCode::TOO_MANY_REQUESTS, fault, None)
+}
+
+fn lost() -> Response {
+    refuse(StatusCode::INTERNAL_SERVER_ERROR, Fault::new(Reason::INTERNAL, "the call was lost"), None)
 }
 
 /// `POST /rpc`: a call or a batch of calls.

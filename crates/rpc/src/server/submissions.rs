@@ -1,15 +1,12 @@
-//! Bodies that send in records and do nothing else. They are read in one pass, where jsonrpsee would make four, and
-//! their calls are carried out together.
+//! Bodies that send in records and do nothing else. They are read in one pass, where jsonrpsee would make four, their
+//! calls are carried out together, and their answers are written once, where it would read each again.
 //!
 //! A body with anything else in it, or anything wrong, goes the way of all calls, which says what is wrong.
 
 use axum::http::Extensions;
-use futures_util::stream;
-use jsonrpsee::{
-    MethodResponse, ResponsePayload,
-    types::{Id, TwoPointZero},
-};
-use serde::Deserialize;
+use jsonrpsee::types::{ErrorObjectOwned, TwoPointZero};
+use serde::{Deserialize, Serialize, de::IgnoredAny};
+use serde_json::value::RawValue;
 use tokio::time::Instant;
 
 use crate::{
@@ -20,23 +17,35 @@ use crate::{
         params::Given,
     },
     server::dispatch::{self, Table},
+    view::{Answered, ViewError},
 };
 
 /// A call, with the members that jsonrpsee reads.
 #[derive(Deserialize)]
-struct Call<'a> {
+struct Call<'a, P> {
     #[serde(rename = "jsonrpc")]
     _version: TwoPointZero,
-    #[serde(borrow)]
-    id: Id<'a>,
+    id: &'a RawValue,
     method: &'a str,
-    params: Given,
+    params: P,
+}
+
+/// The answer to a call, with its members in jsonrpsee's order.
+#[derive(Serialize)]
+struct Reply<'a> {
+    jsonrpc: TwoPointZero,
+    id: &'a RawValue,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    result: Option<&'a Answer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<&'a ErrorObjectOwned>,
 }
 
 /// The calls of such a body.
 pub(super) struct Submissions<'a> {
-    ids: Vec<Id<'a>>,
-    arguments: Vec<Arguments>,
+    ids: Vec<&'a RawValue>,
+    /// None if all are turned away, and their records were not even read.
+    arguments: Option<Vec<Arguments>>,
     is_batch: bool,
 }
 
@@ -46,13 +55,16 @@ impl<'a> Submissions<'a> {
         memchr::memmem::find(body, SUBMIT.as_bytes())?;
         let (text, params) = (str::from_utf8(body).ok()?, table.params.get(SUBMIT)?);
         let is_batch = text.trim_ascii_start().starts_with('[');
-        let calls = if is_batch { serde_json::from_str(text).ok()? } else { vec![serde_json::from_str(text).ok()?] };
-        dispatch::check_batch(calls.len()).ok()?;
-        let read = |call: Call<'a>| {
-            Some((call.id, Arguments::of(params, call.params).ok()?)).filter(|_| call.method == SUBMIT)
-        };
-        let (ids, arguments) = calls.into_iter().map(read).collect::<Option<_>>()?;
-        Some(Self { ids, arguments, is_batch })
+        if is_batch && table.context.view.is_overloaded() {
+            let (ids, _) = calls::<IgnoredAny>(text, is_batch)?;
+            // A lone record is somebody's own act, and goes before the many of a program.
+            if 1 < ids.len() {
+                return Some(Self { ids, arguments: None, is_batch });
+            }
+        }
+        let (ids, given) = calls::<Given>(text, is_batch)?;
+        let arguments = given.into_iter().map(|given| Arguments::of(params, given).ok()).collect::<Option<_>>()?;
+        Some(Self { ids, arguments: Some(arguments), is_batch })
     }
 
     /// How many calls there are.
@@ -60,24 +72,36 @@ impl<'a> Submissions<'a> {
         self.ids.len()
     }
 
-    /// Carries them out for the client that `extensions` tell of.
-    pub(super) async fn answer(self, table: &Table, extensions: Extensions) -> MethodResponse {
+    /// Carries them out for the client that `extensions` tell of; the body of the answer.
+    pub(super) async fn answer(self, table: &Table, extensions: Extensions) -> serde_json::Result<Vec<u8>> {
         let (begun, mut context) = (Instant::now(), table.context.clone());
         context.extensions = extensions;
-        let results = submission::submit_all(&context, self.arguments, dispatch::deadline()).await;
-        let respond = |(id, result): (&Id<'_>, Result<Answer, Fault>)| {
-            let response = match result.map(ResponsePayload::success) {
-                Ok(result) => MethodResponse::response(id.clone(), result, dispatch::answer_bytes_max()),
-                Err(fault) => MethodResponse::error(id.clone(), fault),
-            };
-            table.answered(SUBMIT, begun, &response);
-            response
+        let results = match self.arguments {
+            Some(arguments) => submission::submit_all(&context, arguments, dispatch::deadline()).await,
+            // One error serves all.
+            None => vec![Err(Fault::from(ViewError::Full))],
         };
-        let mut responses: Vec<_> = self.ids.iter().zip(results).map(respond).collect();
-        if let Some(only) = responses.pop_if(|_| !self.is_batch) {
-            return only;
+        let results = Vec::from_iter(results.into_iter().map(|result| result.map_err(ErrorObjectOwned::from)));
+        let took = begun.elapsed();
+        let replies = Vec::from_iter(self.ids.into_iter().zip(results.iter().cycle()).map(|(id, result)| {
+            let (result, error) = (result.as_ref().ok(), result.as_ref().err());
+            context.view.answered(&Answered { method: SUBMIT, code: error.map(ErrorObjectOwned::code), took });
+            Reply { jsonrpc: TwoPointZero, id, result, error }
+        }));
+        match replies.as_slice() {
+            [only] if !self.is_batch => serde_json::to_vec(only),
+            all => serde_json::to_vec(all),
         }
-        let keep = |(id, response)| dispatch::keep(id, context.extensions.get(), response);
-        dispatch::gather(stream::iter(Vec::from_iter(self.ids.into_iter().zip(responses).map(keep)))).await
     }
+}
+
+/// The ids and parameters of the calls in `text`, if each sends in a record and has a text or a number as its id.
+fn calls<'a, P: Deserialize<'a>>(text: &'a str, is_batch: bool) -> Option<(Vec<&'a RawValue>, Vec<P>)> {
+    let calls = if is_batch { serde_json::from_str(text).ok()? } else { vec![serde_json::from_str(text).ok()?] };
+    dispatch::check_batch(calls.len()).ok()?;
+    let read = |Call { id, method, params, .. }: Call<'a, P>| {
+        let is_id = id.get().parse::<u64>().is_ok() || serde_json::from_str::<String>(id.get()).is_ok();
+        (method == SUBMIT && is_id).then_some((id, params))
+    };
+    calls.into_iter().map(read).collect()
 }

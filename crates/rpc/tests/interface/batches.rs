@@ -56,6 +56,21 @@ async fn each_record_is_answered_as_it_is_alone() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_id_is_answered_as_with_any_other_method() {
+    let view = Node::with(1);
+    let (router, params) = (open(&view), json!({ "record": "no record" }));
+    for id in ["0", "-7", "18446744073709551615", "1e30", "1.5", "null", "true", "[1]", r#""a\"b""#, r#""\ud800""#] {
+        let mut answers = Vec::new();
+        for method in ["ledger_submitRecord", "node_getVersion"] {
+            let call = format!(r#"{{"jsonrpc":"2.0","id":{id},"method":"{method}","params":{params}}}"#);
+            let (alone, both) = (post(&router, call.clone()).await, post(&router, format!("[{call},{call}]")).await);
+            answers.push((alone.status, alone.body["id"].clone(), both.status, both.body[1]["id"].clone()));
+        }
+        assert_eq!(answers[0], answers[1], "{id}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_node_is_handed_records_together() {
     let view = Node::with(1);
     let calls = submissions(&view);

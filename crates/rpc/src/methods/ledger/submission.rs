@@ -14,7 +14,7 @@ use crate::{
     limits,
     methods::{Arguments, Context, Kind, Method, Reply, ledger::record::RecordLine, methods, optional, required},
     reason::Reason,
-    view::{self, View, ViewError},
+    view::{self, View},
 };
 
 pub(crate) use answer::Answer;
@@ -101,10 +101,6 @@ pub(crate) async fn submit_all(
     calls: Vec<Arguments>,
     limit: Option<Instant>,
 ) -> Vec<Result<Answer, Fault>> {
-    // Before anything is verified. A lone record is somebody's own act, and goes before the many of a program.
-    if 1 < calls.len() && context.view.is_overloaded() {
-        return vec![Err(ViewError::Full.into()); calls.len()];
-    }
     let deadlines: Vec<_> = calls.iter().map(deadline).collect();
     // The parts of a batch are sent in one after the other, so each would wait anew.
     let is_patient = matches!(deadlines.as_slice(), [Some(_)]);
