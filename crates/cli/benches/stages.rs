@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use criterion::{BatchSize, Criterion, Throughput};
 use plenary_cli::commands::testnet::{
     bench::{
+        sender::Quoted,
         setup,
         workload::{Member, Workload, registration, sign},
     },
@@ -69,9 +70,10 @@ fn main() {
     commit(propose(&store, &verify(setup::founding(&network, now).unwrap())));
     commit(propose(&store, &verify(parse(&workload.enrolments(&BTreeSet::new()).unwrap()))));
 
-    let texts = workload.make(RECORDS).unwrap();
+    let mut make = || Vec::from_iter(workload.make(RECORDS).unwrap().iter().map(Quoted::file));
+    let texts = make();
     let records = verify(parse(&texts));
-    let mut next = || propose(&store, &verify(parse(&workload.make(RECORDS).unwrap())));
+    let mut next = || propose(&store, &verify(parse(&make())));
     let mut criterion = Criterion::default().sample_size(20).configure_from_args();
     criterion
         .benchmark_group("block")

@@ -470,8 +470,8 @@ impl Client {
         self.ask("rpc.discover", []).await
     }
 
-    /// Calls any method for a result of a known form, which may leave out what the caller does not need.
-    pub async fn call_for<T: DeserializeOwned>(
+    /// Calls a method for a result of a known form.
+    async fn call_for<T: DeserializeOwned>(
         &self,
         method: &str,
         params: Value,

@@ -24,6 +24,7 @@ pub mod pages;
 pub mod proofs;
 mod report;
 pub mod saturation;
+pub mod sender;
 pub mod setup;
 pub mod trials;
 pub mod visitor;
@@ -34,6 +35,7 @@ use self::{
     host::Host,
     load::Load,
     nodes::Nodes,
+    sender::Quoted,
     workload::Workload,
 };
 use crate::{
@@ -130,7 +132,7 @@ impl Bench<'_> {
         screen.say(&format!("sending {} records per second for {seconds} s", args.rate));
         let calm = load.steady((args.rate.into(), 1), seconds).await?;
 
-        let record = RecordSize::of(load.workload.make(1)?.first(), args.signers);
+        let record = RecordSize::of(load.workload.make(1)?.first().map(Quoted::file), args.signers);
         screen.say(&format!("sending records as fast as they are taken, for {seconds} s"));
         let saturation = load.saturate().await?;
 

@@ -268,7 +268,7 @@ impl Program {
 
 impl RecordSize {
     /// The size of `record`, as one of many.
-    pub fn of(record: Option<&String>, signers: u16) -> Self {
+    pub fn of(record: Option<String>, signers: u16) -> Self {
         let file = record.and_then(|record| RecordFile::parse(record.as_bytes()).ok());
         Self {
             record_type: file.as_ref().map(|file| file.record().record_type.clone()).unwrap_or_default(),

@@ -13,13 +13,7 @@ use std::{
     time::Duration,
 };
 
-use plenary_rpc::{
-    answer::{Submission, SubmissionState},
-    client::{Client, ClientError},
-    json::Hash,
-};
-use serde::Deserialize;
-use serde_json::json;
+use plenary_rpc::answer::SubmissionState;
 use tokio::{
     sync::Semaphore,
     task::{JoinSet, spawn_blocking},
@@ -29,18 +23,16 @@ use tokio::{
 use super::{
     figures::{Latency, real},
     gauge::Gauge,
-    nodes::{Nodes, REST_WITHIN},
-    saturation::{PAUSE, is_passing},
+    nodes::{Nodes, REST_WITHIN, late},
+    saturation::PAUSE,
+    sender::{Progress, Quoted, Sender},
 };
 use crate::problem::Problem;
 
 /// The most connections to one node.
 const CONNECTIONS: usize = 256;
 
-/// The longest wait that a node is asked for at once.
-const ASK: Duration = Duration::from_secs(9);
-
-/// How often it is asked.
+/// How often a node is asked to wait for a record.
 const ASKED_MAX: u32 = 3;
 
 /// Up to this rate, a thread waits for each record's moment.
@@ -49,31 +41,18 @@ const PUNCTUAL_RATE_MAX: u64 = 250;
 /// Records to be sent at a steady rate.
 pub struct LatencyRun {
     /// The records.
-    pub records: Vec<String>,
+    pub records: Vec<Quoted>,
     /// How many are due in each second.
     pub rate: u64,
     /// How many are in one call.
     pub batch: u16,
 }
 
-/// What a sender reads of the node's answer: it shares the cores with the nodes, and has no use for the findings.
-#[derive(Clone, Debug, Deserialize)]
-struct Progress {
-    id: Hash,
-    state: SubmissionState,
-}
-
 /// Connections to one node.
 struct Pool {
     url: String,
-    idle: Mutex<Vec<Client>>,
+    idle: Mutex<Vec<Sender>>,
     room: Semaphore,
-}
-
-impl From<Submission> for Progress {
-    fn from(Submission { id, state, .. }: Submission) -> Self {
-        Self { id, state }
-    }
 }
 
 impl LatencyRun {
@@ -140,19 +119,17 @@ impl Pool {
     /// Sends records, and tells how long after `due` the `followed` one was known to be final; none if it is not yet.
     async fn send(
         self: Arc<Self>,
-        records: Vec<String>,
+        records: Vec<Quoted>,
         followed: usize,
         due: Instant,
     ) -> Result<Option<Duration>, Problem> {
         let place = self.room.acquire().await.map_err(|_| Problem::Defect("a sender was closed"))?;
         let idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        let client = match idle {
-            Some(client) => client,
-            None => Client::new(&self.url)?,
-        };
-        let is_final = follow(&client, hand_in(&client, &records, followed, due).await?).await?;
+        let mut sender = idle.unwrap_or_else(|| Sender::new(&self.url));
+        let progress = hand_in(&mut sender, &records, followed, due).await?;
+        let is_final = follow(&mut sender, progress).await?;
         let taken = due.elapsed();
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(client);
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner).push(sender);
         drop(place);
         Ok(is_final.then_some(taken))
     }
@@ -169,50 +146,39 @@ async fn punctually(due: Instant) -> Result<(), Problem> {
 }
 
 /// Sends records until the node has taken each, or for too long after `due`; its answer about the `followed` one.
-async fn hand_in(
-    client: &Client,
-    records: &[String],
-    followed: usize,
-    due: Instant,
-) -> Result<Option<Progress>, ClientError> {
-    let (mut rest, mut submission) = (Vec::from_iter(records.iter().map(String::as_str).enumerate()), None);
+async fn hand_in(sender: &mut Sender, records: &[Quoted], followed: usize, due: Instant) -> Result<Progress, Problem> {
+    let (mut rest, mut progress) = (Vec::from_iter(records.iter().enumerate()), None);
     loop {
         let answers = match records {
-            [record] => {
-                let params = json!({ "record": record, "wait_ms": ASK.as_millis() });
-                Ok(vec![client.call_for("ledger_submitRecord", params, ASK).await])
-            }
-            _ => {
-                let answers = client.submit_all(&Vec::from_iter(rest.iter().map(|(_, record)| *record))).await;
-                answers.map(|answers| answers.into_iter().map(|answer| answer.map(Progress::from)).collect())
-            }
+            [record] => vec![sender.submit(record).await?],
+            _ => sender.submit_all(&Vec::from_iter(rest.iter().map(|(_, record)| *record))).await?,
         };
-        let answers = answers.unwrap_or_else(|error| vec![Err(error); rest.len()]);
         for ((place, record), answer) in mem::take(&mut rest).into_iter().zip(answers) {
             match answer {
-                Ok(answer) if place == followed => submission = Some(answer),
-                Ok(_) => {}
-                Err(error) if is_passing(&error) && due.elapsed() < REST_WITHIN => rest.push((place, record)),
-                Err(error) => return Err(error),
+                Some(_) if place == followed => progress = answer,
+                Some(_) => {}
+                None => rest.push((place, record)),
             }
         }
         if rest.is_empty() {
-            return Ok(submission);
+            return progress.ok_or(Problem::Defect("no record of a call was followed"));
+        }
+        if REST_WITHIN <= due.elapsed() {
+            return Err(late("take a record"));
         }
         sleep(PAUSE).await;
     }
 }
 
 /// Whether a record that was taken became final while it was waited for.
-async fn follow(client: &Client, submission: Option<Progress>) -> Result<bool, ClientError> {
-    let Some(mut submission) = submission else { return Ok(false) };
+async fn follow(sender: &mut Sender, mut progress: Progress) -> Result<bool, Problem> {
     for _ in 1..ASKED_MAX {
-        if submission.state == SubmissionState::Final {
+        if progress.state == SubmissionState::Final {
             break;
         }
-        submission = client.submission(submission.id.0, ASK).await?.into();
+        progress = sender.follow(progress.id).await?.unwrap_or(progress);
     }
-    Ok(submission.state == SubmissionState::Final)
+    Ok(progress.state == SubmissionState::Final)
 }
 
 /// The time that `percent` of 100 took no longer than, in milliseconds.
@@ -227,7 +193,7 @@ mod tests {
     use std::slice;
 
     use plenary_core::Digest;
-    use serde_json::Value;
+    use serde_json::{Value, json};
     use tokio::{
         io::{AsyncReadExt as _, AsyncWriteExt as _},
         net::TcpListener,
@@ -252,9 +218,9 @@ mod tests {
     }
 
     /// A node that gives these answers, one to each call; it tells the records of each call in the end.
-    async fn node(answers: Vec<Value>) -> (Client, JoinHandle<Vec<String>>) {
+    async fn node(answers: Vec<Value>) -> (Sender, JoinHandle<Vec<String>>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let client = Client::new(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+        let sender = Sender::new(&format!("http://{}", listener.local_addr().unwrap()));
         let serve = async move {
             let (mut stream, mut calls) = (listener.accept().await.unwrap().0, Vec::new());
             for answer in answers {
@@ -273,7 +239,7 @@ mod tests {
             }
             calls
         };
-        (client, tokio::spawn(serve))
+        (sender, tokio::spawn(serve))
     }
 
     fn taken(record: &str) -> Value {
@@ -297,20 +263,21 @@ mod tests {
                 vec!["abc", "abc", "bc"],
             ),
         ] {
-            let ((client, node), followed) = (node(answers).await, records.find('b').unwrap());
-            let records = Vec::from_iter(records.chars().map(String::from));
-            let submission = hand_in(&client, &records, followed, Instant::now()).await.unwrap();
-            assert_eq!(submission.unwrap().id.0, Digest::of(b"b"));
+            let ((mut sender, node), followed) = (node(answers).await, records.find('b').unwrap());
+            let records = Vec::from_iter(records.chars().map(String::from).map(Quoted::of));
+            let progress = hand_in(&mut sender, &records, followed, Instant::now()).await.unwrap();
+            assert_eq!(progress.id.0, Digest::of(b"b"));
             assert_eq!(node.await.unwrap(), calls);
         }
     }
 
     #[tokio::test]
     async fn nothing_is_sent_again_that_a_rule_refuses_or_that_was_due_long_ago() {
-        for (reason, since) in [("expired", Duration::ZERO), ("queue_full", REST_WITHIN)] {
-            let (client, _node) = node(vec![refused(reason), taken("a")]).await;
-            let error = hand_in(&client, &["a".to_owned()], 0, Instant::now() - since).await.unwrap_err();
-            assert_eq!(error.to_string(), reason);
+        let late = "the network did not take a record within 60 s";
+        for (reason, since, says) in [("expired", Duration::ZERO, "expired"), ("queue_full", REST_WITHIN, late)] {
+            let (mut sender, _node) = node(vec![refused(reason), taken("a")]).await;
+            let error = hand_in(&mut sender, &[Quoted::of("a".into())], 0, Instant::now() - since).await.unwrap_err();
+            assert_eq!(error.to_string(), says);
         }
     }
 }

@@ -7,6 +7,7 @@ use super::{
     latency::LatencyRun,
     nodes::Nodes,
     saturation::{SaturationRun, WARM_UP},
+    sender::Quoted,
     workload::Workload,
 };
 use crate::{args::BenchArgs, commands::testnet::network::Testnet, problem::Problem};
@@ -67,7 +68,7 @@ impl Load<'_> {
     }
 
     /// What a run has measured; if it went dry, the next one gets twice as many records.
-    pub fn take(&mut self, measured: Option<(Saturation, Vec<String>)>) -> Option<Saturation> {
+    pub fn take(&mut self, measured: Option<(Saturation, Vec<Quoted>)>) -> Option<Saturation> {
         let Some((saturation, unsent)) = measured else {
             self.ceiling = self.ceiling.saturating_mul(2).max(1);
             return None;
@@ -82,6 +83,7 @@ impl Load<'_> {
             return Ok(None);
         }
         let (nodes, in_flight) = (self.nodes()?, u64::from(self.args.in_flight).clamp(1, OF_ONE_SIGNER));
+        let records = records.into_iter().map(Quoted::of).collect();
         let run =
             SaturationRun { records, batch: self.args.batch.into(), in_flight, window: Duration::ZERO, offered: None };
         let begun = nodes.mark().await?;

@@ -8,10 +8,7 @@ use std::{
     time::Duration,
 };
 
-use plenary_rpc::{
-    answer::SubmissionState,
-    client::{Client, ClientError},
-};
+use plenary_rpc::client::ClientError;
 use tokio::{
     sync::{Mutex, watch},
     task::JoinSet,
@@ -22,6 +19,7 @@ use super::{
     figures::{Saturation, ms},
     gauge::Gauge,
     nodes::{Nodes, REST_WITHIN, late},
+    sender::{Quoted, Sender},
     workload::count,
 };
 use crate::problem::Problem;
@@ -41,13 +39,10 @@ const LOOK_EVERY: Duration = Duration::from_millis(20);
 /// The pause before a record is sent again that a node had no room for.
 pub const PAUSE: Duration = Duration::from_millis(20);
 
-/// The reasons of refusals after which a record is sent again.
-const PASSING: [&str; 5] = ["queue_full", "node_syncing", "no_quorum", "rate_limited", "timed_out"];
-
 /// Records to be sent without a pause.
 pub struct SaturationRun {
     /// The records.
-    pub records: Vec<String>,
+    pub records: Vec<Quoted>,
     /// How many are in one call.
     pub batch: usize,
     /// How many are sent and not yet committed.
@@ -103,15 +98,15 @@ type Pumps = JoinSet<Result<(), ClientError>>;
 
 impl SaturationRun {
     /// Opens the connections; they send as many records as they are told may have been sent.
-    fn begin(self, nodes: &Nodes) -> Result<(Arc<Flow>, watch::Sender<u64>, Pumps), Problem> {
+    fn begin(self, nodes: &Nodes) -> (Arc<Flow>, watch::Sender<u64>, Pumps) {
         let connections = nodes.connections(if self.offered.is_some() { OFFERING_CONNECTIONS } else { CONNECTIONS });
         let (told, room) = watch::channel(0_u64);
         let flow = Arc::new(Flow { saturation: self, room: room.into(), next: 0.into(), turned_away: 0.into() });
         let mut pumps = JoinSet::new();
         for url in nodes.urls().iter().cycle().take(nodes.urls().len().saturating_mul(connections)) {
-            pumps.spawn(pump(Client::new(url)?, Arc::clone(&flow)));
+            pumps.spawn(pump(Sender::new(url), Arc::clone(&flow)));
         }
-        Ok((flow, told, pumps))
+        (flow, told, pumps)
     }
 
     /// Whether the measurement begins.
@@ -137,7 +132,7 @@ impl SaturationRun {
     /// Sends all of the records however long that takes, and waits until as many are committed.
     pub async fn deliver(self, nodes: &Nodes) -> Result<(), Problem> {
         let (all, in_flight, (before, _)) = (count(&self.records), self.in_flight, nodes.committed().await?);
-        let (flow, told, mut pumps) = self.begin(nodes)?;
+        let (flow, told, mut pumps) = self.begin(nodes);
         let (mut done, mut since) = (0, Instant::now());
         while done < all || !pumps.is_empty() {
             if REST_WITHIN < since.elapsed() {
@@ -164,9 +159,9 @@ impl SaturationRun {
         self,
         nodes: &Nodes,
         event: impl AsyncFn() -> Result<(), Problem>,
-    ) -> Result<Option<(Saturation, Vec<String>)>, Problem> {
+    ) -> Result<Option<(Saturation, Vec<Quoted>)>, Problem> {
         let (planned, mut memory_each_second_mib) = (WARM_UP.saturating_add(self.window), Vec::new());
-        let (flow, told, mut pumps) = self.begin(nodes)?;
+        let (flow, told, mut pumps) = self.begin(nodes);
         let (before, _) = nodes.committed().await?;
         let (start, mut begun, mut progress) = (Instant::now(), None, Progress::default());
         let (begun, gauge) = loop {
@@ -214,7 +209,7 @@ impl Flow {
 }
 
 /// Sends one call after the other, as there is room.
-async fn pump(client: Client, flow: Arc<Flow>) -> Result<(), ClientError> {
+async fn pump(mut sender: Sender, flow: Arc<Flow>) -> Result<(), ClientError> {
     let SaturationRun { records, batch, offered, .. } = &flow.saturation;
     loop {
         let sent = || u64::try_from(flow.next.load(Ordering::Relaxed)).unwrap_or(u64::MAX);
@@ -222,12 +217,14 @@ async fn pump(client: Client, flow: Arc<Flow>) -> Result<(), ClientError> {
         let has_room = room.wait_for(|room| sent() < *room).await.is_ok();
         let first = flow.next.fetch_add(*batch, Ordering::Relaxed);
         drop(room);
-        let mut rest: Vec<&str> = records.iter().skip(first).take(*batch).map(String::as_str).collect();
+        let mut rest = Vec::from_iter(records.iter().skip(first).take(*batch));
         if rest.is_empty() || !has_room {
             return Ok(());
         }
         while !rest.is_empty() {
-            rest = send(&client, &rest).await?;
+            let answers = sender.submit_all(&rest).await?;
+            rest =
+                rest.into_iter().zip(answers).filter_map(|(record, taken)| taken.is_none().then_some(record)).collect();
             if !rest.is_empty() {
                 flow.turned_away.fetch_add(u64::try_from(rest.len()).unwrap_or(u64::MAX), Ordering::Relaxed);
                 if offered.is_some() {
@@ -236,37 +233,6 @@ async fn pump(client: Client, flow: Arc<Flow>) -> Result<(), ClientError> {
                 sleep(PAUSE).await;
             }
         }
-    }
-}
-
-/// Sends records in one call; returns those that the node had no room for.
-async fn send<'a>(client: &Client, records: &[&'a str]) -> Result<Vec<&'a str>, ClientError> {
-    let answers = match client.submit_all(records).await {
-        Ok(answers) => answers,
-        Err(error) if is_passing(&error) => return Ok(records.to_vec()),
-        Err(error) => return Err(error),
-    };
-    let mut rest = Vec::new();
-    for (record, answer) in records.iter().zip(answers) {
-        match answer {
-            Ok(submission) => debug_assert_ne!(submission.state, SubmissionState::Refused, "a refusal is an error"),
-            Err(error) if is_passing(&error) => rest.push(*record),
-            Err(error) => return Err(error),
-        }
-    }
-    Ok(rest)
-}
-
-/// Whether a record that met with this error is sent again.
-pub fn is_passing(error: &ClientError) -> bool {
-    match error {
-        ClientError::Refused { data, .. } => PASSING.contains(&data.reason.as_str()),
-        ClientError::TimedOut { .. } => true,
-        ClientError::Address(_)
-        | ClientError::Unreachable(_)
-        | ClientError::Untrusted { .. }
-        | ClientError::Unsigned { .. }
-        | ClientError::Protocol { .. } => false,
     }
 }
 

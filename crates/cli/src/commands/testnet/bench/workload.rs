@@ -7,6 +7,7 @@ use plenary_core::{Digest, Genesis, MemberKey, Moment, Name, Object, Record, Rec
 use plenary_procedure::record::{Reach, RecordType};
 use serde_json::{Value, json};
 
+use super::sender::Quoted;
 use crate::{commands::testnet::network::Testnet, problem::Problem};
 
 /// The group's name.
@@ -36,7 +37,7 @@ pub struct Workload {
     signed: Moment,
     made: u64,
     /// What was made and not sent.
-    spare: Vec<String>,
+    spare: Vec<Quoted>,
 }
 
 impl Member {
@@ -128,16 +129,16 @@ impl Workload {
     }
 
     /// Contributions that have not been sent before.
-    pub fn make(&mut self, wanted: u64) -> Result<Vec<String>, Problem> {
+    pub fn make(&mut self, wanted: u64) -> Result<Vec<Quoted>, Problem> {
         let left = self.spare.len().saturating_sub(usize::try_from(wanted).unwrap_or(usize::MAX));
         let (mut records, first) = (self.spare.split_off(left), self.made);
         self.made = first.saturating_add(wanted.saturating_sub(count(&records)));
-        records.extend(on_all_cores(first..self.made, |number| self.contribution(number))?);
+        records.extend(on_all_cores(first..self.made, |number| self.contribution(number).map(Quoted::of))?);
         Ok(records)
     }
 
     /// Takes back what was not sent.
-    pub fn keep(&mut self, records: Vec<String>) {
+    pub fn keep(&mut self, records: Vec<Quoted>) {
         self.spare.extend(records);
     }
 
