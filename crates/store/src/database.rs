@@ -389,7 +389,7 @@ mod tests {
             db.set_options_cf(handle, &[("disable_auto_compactions", "true")]).unwrap();
             let changes = [Change::new(Key::found(column, b"key"), vec![0; COUNT_BYTES])];
             let is_behind =
-                || database.write(&changes, Durability::Later).map(|()| *database.pace.is_behind()).unwrap();
+                || database.write(&changes, Durability::Later).map(|()| 0 < *database.pace.hurried()).unwrap();
             for files in 0..=BEHIND_FILES {
                 assert_eq!(is_behind(), files == BEHIND_FILES, "{files} in {column}");
                 db.flush_cf(handle).unwrap();

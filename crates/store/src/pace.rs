@@ -1,4 +1,4 @@
-//! How fast files are merged: in short steps with rests between them, unless files pile up.
+//! How fast files are merged: in short steps with rests between them, unless files pile up while more are written.
 //!
 //! A merge at full speed delays blocks on busy cores at any priority, and all validators merge at about the same time.
 //! RocksDB's own limit on the rate would hold back the writing out of buffers too, for which a block may wait.
@@ -23,9 +23,15 @@ const STEP_KEYS: u64 = 128;
 /// With this, a merge takes about a twentieth of a core, and gets through 12,000 keys a second; a record has three.
 const REST: Duration = Duration::from_millis(10);
 
-/// Merging is behind once a column has so many new files. Six older levels may lie below them, and RocksDB holds
-/// writes back at twenty of both.
+/// Merging is behind once a column has so many new files. It then goes without rests for as long as much is written:
+/// once a flood has ended, the few records that follow it should not wait for what it has left to do.
 pub(crate) const BEHIND_FILES: u64 = 11;
+
+/// The steps without a rest that each count of such files allows: more than fit between two counts at saturation.
+const HURRIED_STEPS: u64 = 512;
+
+/// With so many, it never rests. Six older levels may lie below them, and RocksDB holds writes back at twenty of both.
+const FAR_BEHIND_FILES: u64 = 13;
 
 /// Files are counted after so many bytes: a column's buffer takes several times as many to become a file.
 pub(crate) const COUNT_BYTES: usize = 1 << 20;
@@ -36,7 +42,8 @@ pub(crate) struct Pace(Arc<Backlog>);
 
 #[derive(Default)]
 struct Backlog {
-    is_behind: Mutex<bool>,
+    /// How many steps follow each other without a rest.
+    hurried: Mutex<u64>,
     counted: Condvar,
     bytes_until_count: AtomicUsize,
 }
@@ -48,20 +55,27 @@ impl Pace {
         let left = self.0.bytes_until_count.load(Ordering::Relaxed).checked_sub(bytes);
         self.0.bytes_until_count.store(left.unwrap_or(COUNT_BYTES), Ordering::Relaxed);
         if left.is_none() {
-            let is_behind = files().is_none_or(|files| BEHIND_FILES <= files);
-            *self.is_behind() = is_behind;
+            let hurried = match files() {
+                Some(..BEHIND_FILES) => 0,
+                Some(..FAR_BEHIND_FILES) => HURRIED_STEPS,
+                Some(_) | None => u64::MAX,
+            };
+            *self.hurried() = hurried;
             self.0.counted.notify_all();
         }
     }
 
-    pub(crate) fn is_behind(&self) -> MutexGuard<'_, bool> {
-        self.0.is_behind.lock().unwrap_or_else(PoisonError::into_inner)
+    pub(crate) fn hurried(&self) -> MutexGuard<'_, u64> {
+        self.0.hurried.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Waits until merging is behind, for the time of a rest at most; whether it was a whole one.
+    /// Waits until merging has to hurry, for the time of a rest at most; whether it was a whole one.
     fn rest(&self) -> bool {
-        let waited = self.0.counted.wait_timeout_while(self.is_behind(), REST, |is_behind| !*is_behind);
-        waited.is_ok_and(|(_, end)| end.timed_out())
+        let waited = self.0.counted.wait_timeout_while(self.hurried(), REST, |steps| *steps == 0);
+        waited.is_ok_and(|(mut steps, end)| {
+            *steps = steps.saturating_sub(1);
+            end.timed_out()
+        })
     }
 }
 
@@ -113,6 +127,16 @@ mod tests {
         for (files, rests) in [(Some(BEHIND_FILES - 1), 3), (Some(BEHIND_FILES), 0), (Some(1), 3), (None, 0)] {
             pace.before_write(2 * COUNT_BYTES, || files);
             assert_eq!((0..3 * STEP_KEYS).filter(|_| merge.pass_key()).count(), rests, "{files:?}");
+        }
+    }
+
+    #[test]
+    fn a_merge_rests_again_when_writing_ends_unless_a_write_may_wait_for_it() {
+        let pace = Pace::default();
+        let mut merge = Merge { pace: pace.clone(), keys: 0 };
+        for (files, rests) in [(BEHIND_FILES, 2), (FAR_BEHIND_FILES - 1, 2), (FAR_BEHIND_FILES, 0)] {
+            pace.before_write(2 * COUNT_BYTES, || Some(files));
+            assert_eq!((0..(HURRIED_STEPS + 2) * STEP_KEYS).filter(|_| merge.pass_key()).count(), rests, "{files}");
         }
     }
 
