@@ -25,6 +25,7 @@ mod start;
 mod states;
 #[cfg(test)]
 mod testing;
+pub mod threads;
 mod validators;
 mod vault;
 mod view;

@@ -31,7 +31,7 @@ const WORKERS_MAX: usize = 8;
 const QUEUE: usize = 1_024;
 
 /// The files that are worth waking a worker for, and another one.
-const FIRST_WORKER: usize = 16;
+const FIRST_WORKER: usize = 32;
 const FURTHER_WORKER: usize = 128;
 
 /// The files that the loop verifies before it listens again: a few milliseconds.
