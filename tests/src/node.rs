@@ -86,6 +86,8 @@ struct Inner {
     planted: BTreeSet<Subject>,
     /// How many records it was handed at a time.
     handed: Vec<usize>,
+    /// How many of them came from patient senders.
+    patient: usize,
     /// The thread that has last looked for a record.
     seeker: Option<ThreadId>,
 }
@@ -147,6 +149,7 @@ impl Node {
             in_force: validators.names.to_vec(),
             planted: BTreeSet::new(),
             handed: Vec::new(),
+            patient: 0,
             seeker: None,
         };
         let node =
@@ -168,6 +171,11 @@ impl Node {
     /// How many records it was handed at a time so far.
     pub fn handed(&self) -> Vec<usize> {
         self.inner.lock().unwrap().handed.clone()
+    }
+
+    /// How many records came from patient senders so far.
+    pub fn patient(&self) -> usize {
+        self.inner.lock().unwrap().patient
     }
 
     /// The thread that has last looked for a record.
@@ -646,6 +654,11 @@ impl View for Node {
             }
             Ok(answers)
         })
+    }
+
+    fn submit_patiently(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
+        self.inner.lock().unwrap().patient += records.len();
+        self.submit_all(records)
     }
 
     fn submission(&self, _: Digest) -> Answer<'_, Submission> {

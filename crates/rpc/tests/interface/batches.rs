@@ -79,6 +79,17 @@ async fn the_node_is_handed_records_together() {
     assert_eq!(view.handed(), [22, 23, 2]);
 }
 
+#[tokio::test(start_paused = true)]
+async fn only_who_waits_for_a_lone_record_is_patient() {
+    let calls = submissions(&Node::with(1));
+    let (prompt, waiting) = (&calls[1], [&calls[3], &calls[10]]);
+    for (body, patient) in [(json!(prompt), 0), (json!(waiting[0]), 1), (json!(waiting), 0)] {
+        let view = Node::with(1);
+        post(&open(&view), body.to_string()).await;
+        assert_eq!((view.handed().len(), view.patient()), (1, patient));
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_batch_goes_to_another_thread_and_a_lone_record_does_not() {
     let (view, here) = (Node::with(1), Some(thread::current().id()));
