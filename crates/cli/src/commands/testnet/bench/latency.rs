@@ -273,8 +273,10 @@ mod tests {
 
     #[tokio::test]
     async fn nothing_is_sent_again_that_a_rule_refuses_or_that_was_due_long_ago() {
-        let late = "the network did not take a record within 60 s";
-        for (reason, since, says) in [("expired", Duration::ZERO, "expired"), ("queue_full", REST_WITHIN, late)] {
+        for (reason, since, says) in [
+            ("expired", Duration::ZERO, "the node refused: expired"),
+            ("queue_full", REST_WITHIN, "the network did not take a record within 60 s"),
+        ] {
             let (mut sender, _node) = node(vec![refused(reason), taken("a")]).await;
             let error = hand_in(&mut sender, &[Quoted::of("a".into())], 0, Instant::now() - since).await.unwrap_err();
             assert_eq!(error.to_string(), says);
