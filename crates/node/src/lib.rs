@@ -25,7 +25,6 @@ mod start;
 mod states;
 #[cfg(test)]
 mod testing;
-pub mod threads;
 mod validators;
 mod vault;
 mod view;

@@ -4,6 +4,8 @@ use std::fs;
 
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
 
+pub mod threads;
+
 /// Enough open files for all that a node lets in at once: clients on both ports, a document for each, peers, and the
 /// store's own. Linux allows so many unless it is told otherwise.
 const OPEN_FILES_MIN: u64 = 4_096;

@@ -33,6 +33,7 @@ mod view;
 
 pub use earlier::EarlierLedger;
 pub use error::{Cause, Error, Fault};
+pub use merging::start_threads;
 pub use page::{ChainLink, Checkpoint, Entries, Evidence, Fate, Mention, Page};
 pub use pinned::PinnedView;
 pub use schema::{Column, Content, Row};

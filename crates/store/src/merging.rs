@@ -9,11 +9,15 @@ use rustix::process::nice;
 /// locks that a block needs, and writing stops once merging has fallen far behind.
 const NICENESS: i32 = 10;
 
-/// Starts the thread, which all databases of a process share. Once one was opened, RocksDB has started its own.
-pub(crate) fn start() {
+/// Starts the threads that all databases of a process share, as opening the first does: the one that writes buffers out
+/// with the caller's priority, and the one that merges below it.
+pub fn start_threads() {
     static STARTED: Once = Once::new();
     STARTED.call_once(|| {
         // A thread has the priority of the one that starts it. If any of this fails, merging has the usual one.
+        if let Ok(mut env) = Env::new() {
+            env.set_high_priority_background_threads(1);
+        }
         let starter = thread::Builder::new().spawn(|| {
             if let (Ok(_), Ok(mut env)) = (nice(NICENESS), Env::new()) {
                 env.set_low_priority_background_threads(1);
@@ -29,6 +33,7 @@ mod tests {
 
     use rustix::process::{Pid, getpriority_process};
 
+    use super::*;
     use crate::database::Database;
 
     /// The niceness of each thread of that name.
@@ -44,7 +49,9 @@ mod tests {
     #[test]
     fn merging_gives_way_and_writing_does_not() {
         let (folder, own) = (tempfile::tempdir().unwrap(), getpriority_process(None).unwrap());
-        let _database = Database::create(folder.path()).unwrap();
+        start_threads();
+        let open_meekly = || nice(5).map(|_| Database::create(folder.path()).unwrap());
+        let _database = thread::scope(|scope| scope.spawn(open_meekly).join()).unwrap().unwrap();
         assert_eq!(niceness("rocksdb:low"), [(own + 10).min(19)]);
         assert_eq!(niceness("rocksdb:high"), [own]);
         assert_eq!(getpriority_process(None), Ok(own));

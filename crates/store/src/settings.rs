@@ -76,7 +76,7 @@ const LOG_FILE_BYTES: usize = 1 << 20;
 /// The settings of the whole database.
 pub(crate) fn database() -> Options {
     // Here, since no database is opened without these.
-    merging::start();
+    merging::start_threads();
     let mut options = Options::default();
     // What is damaged is refused, at the start and in every merge.
     options.set_paranoid_checks(true);

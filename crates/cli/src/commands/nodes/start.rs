@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use plenary_node::{Mode, home::Home, log, process, threads};
+use plenary_node::{Mode, home::Home, log, process};
 use serde_json::json;
 use tokio::{
     signal::unix::{SignalKind, signal},
@@ -54,7 +54,7 @@ pub fn run(args: &StartArgs, options: &Options, machine: &Machine, screen: &mut 
     log::init(settings.config.log_format).map_err(|error| {
         Problem::usage(format!("PLENARY_LOG cannot be used: {error}"), "correct it or leave it out")
     })?;
-    let runtime = threads::runtime().map_err(|_| Problem::Defect("no runtime could be started"))?;
+    let runtime = process::threads::runtime().map_err(|_| Problem::Defect("no runtime could be started"))?;
     let mode = if args.observer { Mode::Observer } else { Mode::Validator };
     let ended = runtime.block_on(async {
         let asked = stop_signal()?;

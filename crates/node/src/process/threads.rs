@@ -19,6 +19,8 @@ const MANY_TASKS: usize = 32;
 
 /// The runtime in which [`crate::run`] is best run, on the thread that calls this.
 pub fn runtime() -> io::Result<Runtime> {
+    // The store is opened in one of these threads, whose priority its own would inherit.
+    plenary_store::start_threads();
     Builder::new_multi_thread().on_thread_start(wait_for_turns).on_thread_park(let_calls_gather).enable_all().build()
 }
 
