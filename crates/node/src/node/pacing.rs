@@ -9,7 +9,7 @@ use plenary_core::Moment;
 const RECORDS_PER_MS: usize = 2;
 
 /// The longest pause.
-const PAUSE_MS_MAX: u64 = 12;
+const PAUSE_MS_MAX: u64 = 6;
 
 /// So many waiting records are worth a block at once.
 pub(crate) const ENOUGH: usize = 256;
