@@ -135,6 +135,21 @@ fn a_node_under_nohup_outlives_its_terminal_and_leaves_no_core() {
 }
 
 #[test]
+fn what_a_block_waits_for_keeps_the_priority_of_the_process() {
+    let machine = Machine::new();
+    machine.must("testnet up --validators 2");
+    let threads = fs::read_dir(format!("/proc/{}/task", machine.pid(PATIENT))).unwrap();
+    let stats = Vec::from_iter(threads.filter_map(|thread| fs::read_to_string(thread.ok()?.path().join("stat")).ok()));
+    machine.must("testnet down");
+    // It is the nineteenth field, and the name is the second.
+    let niceness = |stat: &str| stat.rsplit_once(") ").unwrap().1.split(' ').nth(16).unwrap().parse::<i32>().unwrap();
+    let own = niceness(&fs::read_to_string("/proc/thread-self/stat").unwrap());
+    for name in ["(replica)", "(network)", "(rocksdb:high)"] {
+        assert_eq!(stats.iter().find(|stat| stat.contains(name)).map(|stat| niceness(stat)), Some(own), "{name}");
+    }
+}
+
+#[test]
 fn commands_mean_the_network_that_was_started_last() {
     let machine = Machine::new();
     machine.must("testnet up --validators 1 --home first");
