@@ -194,6 +194,9 @@ pub trait Base {
     /// The index of a record's entry, if the record has been taken.
     fn record_index(&self, id: &Digest) -> Result<Option<u64>, Self::Error>;
 
+    /// These records are about to be asked for, which a ledger may prepare for all at once. No answer depends on it.
+    fn expect_records(&self, _ids: &[Digest]) {}
+
     /// An entry of the log, unless the log is shorter.
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Self::Error>;
 
@@ -381,6 +384,7 @@ pub fn propose<B: Base>(
     let mut files = Vec::new();
     // Room for the header and the lengths.
     let mut room = bytes_max(context.edition).saturating_sub(1_024);
+    base.expect_records(&Vec::from_iter(candidates.iter().map(|record| record.raw().id())));
     for candidate in candidates {
         let bytes = candidate.raw().bytes();
         let Some(left) = room.checked_sub(bytes.len().saturating_add(8)) else {
@@ -426,6 +430,7 @@ pub fn execute<B: Base>(
     if limit < bytes {
         return Err(BlockRefusal::TooLong { found: bytes, limit }.into());
     }
+    base.expect_records(&Vec::from_iter(records.iter().map(|record| record.raw().id())));
     for record in records {
         if let Err(refusal) = execution.take(record, &context)? {
             return Err(BlockRefusal::Record { id: record.raw().id(), refusal: refusal.into() }.into());

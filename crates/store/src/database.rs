@@ -143,8 +143,8 @@ impl Database {
         self.check_usable()?;
         let bytes = changes.iter().map(|Change(_, bytes)| bytes.len().saturating_add(CHANGE_BYTES)).sum();
         let (mut batch, mut stored) = (WriteBatch::with_capacity_bytes(bytes), Vec::new());
+        self.keys.add(changes.iter().map(|Change(key, _)| (key.column(), key.bytes())));
         for Change(key, bytes) in changes {
-            self.keys.add(key.column(), key.bytes());
             value::with_checksum(key, bytes, &mut stored);
             batch.put_cf(self.column(key.column())?, key.bytes(), &stored);
         }
@@ -174,7 +174,7 @@ impl Database {
                 if !goes_on() {
                     return Ok(());
                 }
-                self.keys.add(column, key);
+                self.keys.add([(column, key)]);
                 keys.next();
             }
             keys.status().map_err(|error| self.read_error(&Key::found(column, &[]), &error))?;
@@ -255,6 +255,11 @@ impl Reader<'_> {
 
     pub(crate) const fn packs(&self) -> &RecentPacks {
         &self.database.packs
+    }
+
+    /// These records are about to be looked for.
+    pub(crate) fn expect_records(&self, ids: &[Digest]) {
+        self.database.keys.expect(ids.iter().map(|id| (Column::Records, id.as_bytes().as_slice())));
     }
 
     /// The value under `key`, if there is one.

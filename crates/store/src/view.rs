@@ -361,6 +361,10 @@ impl Base for View<'_> {
         }
     }
 
+    fn expect_records(&self, ids: &[Digest]) {
+        self.reader.expect_records(ids);
+    }
+
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Error> {
         // The inherent one, which comes first.
         Self::entry(self, index)

@@ -71,7 +71,9 @@ impl Node {
         let shared = Arc::clone(&self.shared);
         let view = shared.store.view()?;
         let mut new = Vec::with_capacity(files.len());
-        for file in UnreadRecord::all(files) {
+        let files = Vec::from_iter(UnreadRecord::all(files));
+        view.expect_records(&Vec::from_iter(files.iter().map(UnreadRecord::id)));
+        for file in files {
             let id = file.id();
             if is_wanted(&mut self.mempool, &view, &id, author)?
                 || self.mempool.other_than(&id, &file.digest()).is_some()
@@ -117,6 +119,9 @@ impl Node {
     /// Keeps the records of `author` that there is room for, unless a block has taken them since `after`.
     fn let_wait(&mut self, records: Vec<VerifiedRecord>, author: PeerName, after: Height) -> Result<(), NodeError> {
         let view = (after != self.shared.store.head().height).then(|| self.shared.store.view()).transpose()?;
+        if let Some(view) = &view {
+            view.expect_records(&Vec::from_iter(records.iter().map(|record| record.raw().id())));
+        }
         for record in records {
             let (id, file) = (record.raw().id(), record.raw());
             let is_taken = view.as_ref().map(|view| view.record_index(&id)).transpose()?.flatten().is_some();
