@@ -19,6 +19,7 @@ use crate::{
     files::CURRENT,
     key_filter::{FILTERED, KeyFilter},
     pace::Pace,
+    page_cache::{CachedLog, takes_direct_writes},
     schema::{Column, FIRST_LAYOUT, Key, LAYOUT},
     settings,
     unpacked::RecentPacks,
@@ -54,6 +55,7 @@ pub(crate) struct Database {
     packs: RecentPacks,
     keys: KeyFilter,
     pace: Pace,
+    log: CachedLog,
 }
 
 impl Database {
@@ -73,7 +75,7 @@ impl Database {
         options.create_if_missing(true);
         options.create_missing_column_families(true);
         options.set_error_if_exists(true);
-        let database = Self::start(path, &options)?;
+        let database = Self::start(path, options)?;
         database.keys.set_whole();
         // Or a power cut may take the directory itself.
         let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or_else(|| Path::new("."));
@@ -89,7 +91,7 @@ impl Database {
             return Err(Error::Earlier { path: path.to_owned(), found });
         }
         check_columns(path)?;
-        Self::start(path, &settings::database())
+        Self::start(path, settings::database())
     }
 
     /// The layout of the database in a directory, unless this version cannot read it.
@@ -153,7 +155,11 @@ impl Database {
             Durability::Synced => self.db.write_opt(batch, &settings::synced()),
             Durability::Later => self.db.write(batch),
         };
-        written.map_err(|error| self.fail(&error))
+        written.map_err(|error| self.fail(&error))?;
+        if durability == Durability::Synced {
+            self.log.after_sync(&self.path, bytes);
+        }
+        Ok(())
     }
 
     /// The most files that wait in one column. One thread merges all, so each waits for the others' merges too.
@@ -203,15 +209,16 @@ impl Database {
             .map_err(|error| Error::Copy { path: path.to_owned(), cause: Cause::of(&error) })
     }
 
-    fn start(path: &Path, options: &Options) -> Result<Self, Error> {
+    fn start(path: &Path, mut options: Options) -> Result<Self, Error> {
+        options.set_use_direct_io_for_flush_and_compaction(takes_direct_writes(path));
         let pace = Pace::default();
-        let db = DB::open_cf_descriptors(options, path, settings::columns(&pace));
+        let db = DB::open_cf_descriptors(&options, path, settings::columns(&pace));
         Ok(Self::of(db.map_err(|error| open_error(path, &error))?, path, pace))
     }
 
     fn of(db: DB, path: &Path, pace: Pace) -> Self {
-        let (failed, packs) = Default::default();
-        Self { db, path: path.to_owned(), failed, packs, keys: KeyFilter::new(), pace }
+        let (failed, packs, log) = Default::default();
+        Self { db, path: path.to_owned(), failed, packs, keys: KeyFilter::new(), pace, log }
     }
 
     fn read_error(&self, key: &Key, error: &rocksdb::Error) -> Error {

@@ -20,6 +20,7 @@ mod merging;
 mod pace;
 mod packs;
 mod page;
+mod page_cache;
 mod pinned;
 mod runs;
 mod schema;
