@@ -656,9 +656,15 @@ impl View for Node {
         })
     }
 
-    fn submit_patiently(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        self.inner.lock().unwrap().patient += records.len();
-        self.submit_all(records)
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission> {
+        self.inner.lock().unwrap().patient += 1;
+        Box::pin(async move {
+            let id = record.raw().id();
+            match self.submit(record).await? {
+                Submission::Pending | Submission::Unknown => self.settled(id, deadline).await,
+                ended @ (Submission::Final { .. } | Submission::Refused(_)) => Ok(ended),
+            }
+        })
     }
 
     fn submission(&self, _: Digest) -> Answer<'_, Submission> {

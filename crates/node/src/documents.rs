@@ -1,7 +1,6 @@
 //! The documents of a node: what the ledger says of them, which are here, and which other nodes have them.
 
 pub(crate) mod attestations;
-mod awaited;
 pub(crate) mod download;
 pub(crate) mod erasure;
 pub(crate) mod exchange;
@@ -37,14 +36,12 @@ use plenary_rpc::{
 use plenary_shelf::Shelf;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
-use self::{
-    awaited::{Awaited, AwaitedDocuments},
-    erasure::Erasure,
-    fresh::Fresh,
-    mentions::Reading,
-    quota::QuotaUsage,
+use self::{erasure::Erasure, fresh::Fresh, mentions::Reading, quota::QuotaUsage};
+use crate::{
+    clock,
+    config::DocumentsConfig,
+    shared::{Shared, awaited::Awaited},
 };
-use crate::{clock, config::DocumentsConfig, shared::Shared};
 
 /// The most records that are looked at for one document.
 pub(crate) const MENTIONS_MAX: usize = 64;
@@ -58,7 +55,6 @@ const WATCHED_MS: u64 = 10 * 60 * 1_000;
 /// What is known of documents beside the store and the disk.
 #[derive(Default)]
 struct Memory {
-    awaited: AwaitedDocuments,
     fresh: Fresh,
     /// Documents whose holders somebody wants to know: when that was asked last, and which nodes they are.
     watched: BTreeMap<Digest, (Moment, BTreeSet<PeerName>)>,
@@ -113,7 +109,7 @@ impl Documents {
         drop(reading);
         let mut memory = self.memory();
         for mention in found {
-            memory.awaited.remove(&mention.digest);
+            self.shared.awaited().remove(&mention.digest);
             memory.fresh.add(&mention, self.shelf.may_hold(&mention.digest));
         }
         Ok(is_whole)
@@ -130,9 +126,8 @@ impl Documents {
         let named = mentions.iter().filter(|mention| mention.fate != Fate::Erased).map(|mention| mention.index);
         let now = clock::now();
         let mut memory = self.memory();
-        let awaited = memory.awaited.get(digest, now);
-        let waits_for = awaited.and_then(|awaited| Some((awaited.owner.clone()?, awaited.bytes)));
-        let awaited = awaited.map(|awaited| awaited.bytes);
+        let (awaited, owner) = self.shared.awaited().get(digest, now).map(|it| (it.bytes, it.owner.clone())).unzip();
+        let waits_for = owner.flatten().zip(awaited);
         let is_beyond = |(owner, bytes): (Name, u64)| !memory.usage.has_room(&owner, bytes, self.quota_per_owner);
         let is_beyond_share = named_by.or(waits_for).is_some_and(is_beyond);
         let is_wanted = !mentions.is_empty() && !is_erased;
@@ -175,26 +170,9 @@ impl Documents {
         self.shared.store.view()?.naming(digest, from, limit)
     }
 
-    /// Takes note of what records name that wait for a block.
-    pub(crate) fn expect<'a>(&self, records: impl IntoIterator<Item = &'a RawRecord>) -> Result<(), StoreError> {
-        let (view, now) = (self.shared.store.view()?, clock::now());
-        for record in records {
-            let named = mentions::named(record.line());
-            if named.is_empty() {
-                continue;
-            }
-            let (owner, lapses) = (quota::owner(&view, record.heading())?, record.heading().expires);
-            let mut memory = self.memory();
-            for (digest, bytes) in named {
-                memory.awaited.add(digest, Awaited { bytes, lapses, owner: owner.clone() }, now);
-            }
-        }
-        Ok(())
-    }
-
     /// Whether a record that names the document waits for its block: then it must not be forgotten.
     pub(crate) fn is_awaited(&self, digest: &Digest) -> bool {
-        self.memory().awaited.get(digest, clock::now()).is_some()
+        self.shared.awaited().get(digest, clock::now()).is_some()
     }
 
     /// Whether an owner's quota has room for so many more bytes.
@@ -245,6 +223,20 @@ impl Documents {
     fn memory(&self) -> MutexGuard<'_, Memory> {
         self.memory.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Takes note of what a record names that waits for a block.
+pub(crate) fn expect(shared: &Shared, view: &View<'_>, record: &RawRecord) -> Result<(), StoreError> {
+    let named = mentions::named(record.line());
+    if named.is_empty() {
+        return Ok(());
+    }
+    let (owner, lapses) = (quota::owner(view, record.heading())?, record.heading().expires);
+    let (mut awaited, now) = (shared.awaited(), clock::now());
+    for (digest, bytes) in named {
+        awaited.add(digest, Awaited { bytes, lapses, owner: owner.clone() }, now);
+    }
+    Ok(())
 }
 
 /// The owner of a document that records name, and its size; none if it is the group's own, or erased.

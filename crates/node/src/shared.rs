@@ -1,5 +1,6 @@
 //! What the loop shares with the threads and tasks beside it: the ledger, the schedule of validators, and how the node is.
 
+pub(crate) mod awaited;
 mod cosigned;
 pub(crate) mod counters;
 pub(crate) mod evidence;
@@ -18,7 +19,7 @@ pub(crate) mod watchdog;
 use std::{
     collections::BTreeMap,
     net::SocketAddr,
-    sync::{Arc, OnceLock, PoisonError, RwLock},
+    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock},
 };
 
 use plenary_core::{Height, Moment, Name, ValidatorKey};
@@ -30,6 +31,7 @@ use crate::{
     clock,
     config::Config,
     shared::{
+        awaited::AwaitedDocuments,
         cosigned::LastCosigned,
         counters::Counters,
         intake::{Intake, Submitted},
@@ -71,6 +73,7 @@ pub(crate) struct Shared {
     pub(crate) cosigned: LastCosigned,
     /// The way of members' records into the loop.
     pub(crate) intake: Intake,
+    awaited: Mutex<AwaitedDocuments>,
     /// The key that this node signs blocks with when it has a seat, unless it only follows.
     signs: OnceLock<ValidatorKey>,
     schedule: RwLock<Arc<Schedule>>,
@@ -104,6 +107,7 @@ impl Shared {
             submissions: Submissions::default(),
             cosigned: LastCosigned::default(),
             intake,
+            awaited: Mutex::default(),
             store,
             signs: signs.map_or_else(OnceLock::new, OnceLock::from),
             schedule: RwLock::new(Arc::new(schedule)),
@@ -121,6 +125,11 @@ impl Shared {
     /// Takes over the schedule that a new block has brought.
     pub(crate) fn set_schedule(&self, schedule: Schedule) {
         *self.schedule.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(schedule);
+    }
+
+    /// The documents that members' waiting records name.
+    pub(crate) fn awaited(&self) -> MutexGuard<'_, AwaitedDocuments> {
+        self.awaited.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Whether this node signs once it has a seat, and does not only follow.

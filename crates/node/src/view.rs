@@ -20,7 +20,10 @@ use plenary_rpc::{
     },
 };
 use plenary_store::Error as StoreError;
-use tokio::{sync::watch, time::Instant};
+use tokio::{
+    sync::watch,
+    time::{Instant, timeout_at},
+};
 use tracing::error;
 
 use crate::{
@@ -29,7 +32,7 @@ use crate::{
     dossiers::{self, archive::DossierArchive},
     shared::{
         Shared, evidence,
-        intake::{Admissions, Urgency},
+        intake::{Handed, Urgency},
         status::PeerStatus,
         submissions::Settled,
     },
@@ -80,7 +83,7 @@ impl NodeView {
     }
 
     /// Gives records to the loop, unless no block can take them now.
-    async fn hand_in(&self, records: Vec<VerifiedRecord>, urgency: Urgency) -> Result<Admissions, ViewError> {
+    async fn hand_in(&self, records: Vec<VerifiedRecord>, urgency: Urgency) -> Result<Handed, ViewError> {
         let at = self.shared.store.head().height;
         if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
             return Err(ViewError::Syncing { at, target });
@@ -90,10 +93,7 @@ impl NodeView {
         if reachable.len() < needed {
             return Err(ViewError::NoQuorum { reachable, missing, needed });
         }
-        let answers = self.shared.intake.submit(&records, urgency).await?;
-        let pending = records.iter().zip(&answers).filter(|(_, answer)| matches!(answer, Ok(Submission::Pending)));
-        self.documents.expect(pending.map(|(record, _)| record.raw())).map_err(unreadable)?;
-        Ok(answers)
+        self.shared.intake.submit(records, urgency).await
     }
 }
 
@@ -368,11 +368,27 @@ impl View for NodeView {
     }
 
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        Box::pin(self.hand_in(records, Urgency::Prompt))
+        Box::pin(async move { self.hand_in(records, Urgency::Prompt).await?.admissions().await })
     }
 
-    fn submit_patiently(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        Box::pin(self.hand_in(records, Urgency::Patient))
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission> {
+        Box::pin(async move {
+            let id = record.raw().id();
+            let watch = self.shared.submissions.watch(id).ok_or(ViewError::Full)?;
+            let handed = self.hand_in(vec![record], Urgency::Patient).await?;
+            // The usual end wakes the sender once. A refusal that is heard here may be that of an earlier file.
+            let end = tokio::select! {
+                end = timeout_at(deadline, watch.end()) => end.ok().flatten(),
+                () = handed.surprise() => None,
+            };
+            if let Some(Settled::Final { index }) = end {
+                return Ok(Submission::Final { index });
+            }
+            match handed.admissions().await?.pop().ok_or(ViewError::Stopped)?? {
+                Submission::Pending | Submission::Unknown => self.settled(id, deadline).await,
+                ended @ (Submission::Final { .. } | Submission::Refused(_)) => Ok(ended),
+            }
+        })
     }
 
     fn submission(&self, id: Digest) -> Answer<'_, Submission> {
@@ -382,19 +398,15 @@ impl View for NodeView {
     fn settled(&self, id: Digest, deadline: Instant) -> Answer<'_, Submission> {
         Box::pin(async move {
             // The watch comes first, so that nothing is missed in between.
-            let mut watched = self.shared.submissions.watch(id).ok_or(ViewError::Full)?;
+            let watch = self.shared.submissions.watch(id).ok_or(ViewError::Full)?;
             match self.known(id)? {
                 Some(Submission::Pending) | None => {}
                 Some(known) => return Ok(known),
             }
-            let settled = tokio::time::timeout_at(deadline, watched.wait_for(Option::is_some)).await;
-            match settled {
-                Ok(Ok(settled)) => match &*settled {
-                    Some(Settled::Final { index }) => Ok(Submission::Final { index: *index }),
-                    Some(Settled::Refused(refusal)) => Ok(Submission::Refused(refusal.clone())),
-                    None => Ok(Submission::Pending),
-                },
-                Ok(Err(_)) => Err(ViewError::Stopped),
+            match timeout_at(deadline, watch.end()).await {
+                Ok(Some(Settled::Final { index })) => Ok(Submission::Final { index }),
+                Ok(Some(Settled::Refused(refusal))) => Ok(Submission::Refused(refusal)),
+                Ok(None) => Err(ViewError::Stopped),
                 Err(_) => Ok(self.known(id)?.unwrap_or(Submission::Unknown)),
             }
         })

@@ -495,10 +495,8 @@ pub trait View: Send + Sync + 'static {
     /// Sends records in, in their order; what became of each, unless none can be taken now.
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>>;
 
-    /// The same for a sender that goes on to wait for their end, and can be answered some milliseconds later.
-    fn submit_patiently(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>> {
-        self.submit_all(records)
-    }
+    /// Sends a record in, and answers as [`View::settled`] does.
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission>;
 
     /// Whether more records come than the node can take.
     fn is_overloaded(&self) -> bool {

@@ -24,7 +24,7 @@ mod seat;
 mod slow_lines;
 mod wrong_clock;
 
-use std::{fs, path::PathBuf};
+use std::{fs, path::PathBuf, slice, time::Duration};
 
 use plenary_cli::commands::testnet::network::VALIDATORS;
 use plenary_core::{hash::Digest, signature};
@@ -47,6 +47,9 @@ use crate::{
 
 const GROUP: &str = "fg-synthetic";
 
+/// Who speaks for the parent group, and in which role.
+const PARENT: (&str, &str) = ("tsag", "parent");
+
 /// The node that documents are sent to, and another.
 const FIRST: &str = "secretariat";
 const LAST: &str = "regulator-b";
@@ -64,24 +67,32 @@ fn named(text: &[u8]) -> Value {
 
 /// Records terms of reference that are this text, which any group may begin with.
 async fn record(network: &Network, group: &str, text: &[u8]) -> Digest {
-    let body = json!({
+    submit(network, group, PARENT, "ruleset", terms(text)).await;
+    Digest::of(text)
+}
+
+fn terms(text: &[u8]) -> Value {
+    json!({
         "title": "Synthetic terms of reference", "edition": "synthetic", "document": named(text),
         "parameters": {
             "contribution_days": 12, "notice_days": 28, "registration_days": 7, "entry_days": 3,
             "lifetime_months": 18, "call_days": 28, "recall_days": 21, "transmission_days": 28,
             "vice_chairs": "first-meeting", "language": "en", "first_meeting_by": [],
         },
-    });
-    submit(network, group, ("tsag", "parent"), "ruleset", body).await;
-    Digest::of(text)
+    })
 }
 
-async fn submit(network: &Network, group: &str, (who, role): (&str, &str), record_type: &str, body: Value) {
+fn signed(network: &Network, group: &str, (who, role): (&str, &str), record_type: &str, body: Value) -> String {
     let secret = network.testnet().person(who).unwrap();
     let author = Author { ledger: network.ledger(), who: name(who), role: name(role), secret };
     let mut record = author.record_of(record_type, body);
     record.group = Some(name(group));
-    let sent = network.client(FIRST).submit(&author.file(&record), PATIENCE).await.unwrap();
+    author.file(&record)
+}
+
+async fn submit(network: &Network, group: &str, signer: (&str, &str), record_type: &str, body: Value) {
+    let file = signed(network, group, signer, record_type, body);
+    let sent = network.client(FIRST).submit(&file, PATIENCE).await.unwrap();
     assert_eq!(sent.state, SubmissionState::Final, "{record_type}: {sent:?}");
 }
 
@@ -158,6 +169,24 @@ async fn what_is_sent_to_one_node_is_read_at_another_by_those_who_may() {
     // Nobody may send another text under this name, nor one that no record names.
     let told = put(&network, LAST, b"another text").await.unwrap_err().to_string();
     assert!(told.contains("does not say who asks"), "{told}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_sender_whose_wait_has_ended_may_send_the_document_before_the_block() {
+    let network = Network::start().await;
+    // Enough validators can be reached, and too few vote.
+    let (_net, _events) = seat::take(&network);
+    network.kill(LAST);
+    let (client, file) = (network.client(FIRST), signed(&network, GROUP, PARENT, "ruleset", terms(b"early")));
+    let waits = async || {
+        let sent = client.submit(&file, Duration::from_millis(1)).await;
+        sent.is_ok_and(|sent| sent.state == SubmissionState::Pending)
+    };
+    network.until("the record waits", waits).await;
+    put(&network, FIRST, b"early").await.unwrap();
+    network.run(LAST);
+    assert_eq!(seat::ends(&network, FIRST, slice::from_ref(&file)).await, [SubmissionState::Final]);
+    until_held(&network, &[LAST], &Digest::of(b"early")).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

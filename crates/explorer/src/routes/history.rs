@@ -269,6 +269,10 @@ impl View for HistoricalView {
         Box::pin(async { Err(ViewError::NotHeld) })
     }
 
+    fn submit_and_wait(&self, _: VerifiedRecord, _: Instant) -> Answer<'_, Submission> {
+        Box::pin(async { Err(ViewError::NotHeld) })
+    }
+
     fn submission(&self, _: Digest) -> Answer<'_, Submission> {
         Box::pin(async { Err(ViewError::NotHeld) })
     }

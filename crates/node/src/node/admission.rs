@@ -10,7 +10,7 @@ use plenary_store::View;
 
 use super::{Node, inclusion, mempool::MempoolError};
 use crate::{
-    clock,
+    clock, documents,
     error::NodeError,
     shared::{
         intake::{Admissions, Submit, Submitted},
@@ -30,8 +30,7 @@ impl Node {
         }
         let mut admissions = self.admit(records)?.into_iter();
         for (answer, count) in senders {
-            // The member may have gone.
-            drop(answer.send(admissions.by_ref().take(count).collect()));
+            answer.send(admissions.by_ref().take(count).collect());
         }
         Ok(())
     }
@@ -94,8 +93,7 @@ impl Node {
         let id = record.raw().id();
         if !self.make_way_for(&record, trial).map_err(NodeError::from_execute)? {
             // It may have come from another node.
-            self.shared.submissions.pending(id);
-            return Ok(Ok(Submission::Pending));
+            return self.note_pending(&record, view).map(Ok);
         }
         if self.shared.status.is_disk_full() {
             return Ok(Err(ViewError::Unable("its disk is nearly full")));
@@ -121,12 +119,18 @@ impl Node {
             self.shared.submissions.settle(id, Settled::Refused(refusal.clone()));
             return Ok(Ok(Submission::Refused(refusal)));
         }
-        let waits = if may_send { self.send_and_keep(&record) } else { self.backlog.hold(record) };
+        let waits = if may_send { self.send_and_keep(&record) } else { self.backlog.hold(record.clone()) };
         if waits.is_err() {
             return Ok(Err(ViewError::Full));
         }
-        self.shared.submissions.pending(id);
-        Ok(Ok(Submission::Pending))
+        self.note_pending(&record, view).map(Ok)
+    }
+
+    /// Its documents come first: whoever hears that a record waits may send them in.
+    fn note_pending(&self, record: &VerifiedRecord, view: &View<'_>) -> Result<Submission, NodeError> {
+        documents::expect(&self.shared, view, record.raw())?;
+        self.shared.submissions.pending(record.raw().id());
+        Ok(Submission::Pending)
     }
 
     /// Lets go of the files that `record` displaces; false if one with its line stays.

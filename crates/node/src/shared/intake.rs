@@ -4,14 +4,15 @@
 //! overloaded, and their batches are turned away before they are verified.
 //!
 //! Who waits for a record's end gains nothing if the loop looks at it before the next message to the other nodes leaves.
-//! Such records have a queue of their own, so that the loop is woken for several at once.
+//! Such records have a queue of their own, so that the loop is woken for several at once. Nor is their sender woken to
+//! hear that they wait.
 
 use std::{sync::Arc, time::Duration};
 
 use plenary_core::VerifiedRecord;
 use plenary_rpc::view::{Submission, ViewError};
 use tokio::{
-    sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch},
+    sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc, oneshot, watch},
     time::timeout,
 };
 
@@ -39,8 +40,44 @@ pub(crate) struct Submit {
     /// The records; their signatures have been verified.
     pub(crate) records: Vec<VerifiedRecord>,
     /// Where the answer goes.
-    pub(crate) answer: oneshot::Sender<Admissions>,
+    pub(crate) answer: Answer,
     _room: OwnedSemaphorePermit,
+}
+
+/// The way back to a sender.
+pub(crate) struct Answer {
+    admissions: oneshot::Sender<Admissions>,
+    surprise: Arc<Notify>,
+}
+
+impl Answer {
+    /// Says what became of the records.
+    pub(crate) fn send(self, admissions: Admissions) {
+        let all_wait = admissions.iter().all(|admission| matches!(admission, Ok(Submission::Pending)));
+        // The member may have gone.
+        drop(self.admissions.send(admissions));
+        if !all_wait {
+            self.surprise.notify_one();
+        }
+    }
+}
+
+/// Records that were given to the loop, as their sender sees them.
+pub(crate) struct Handed {
+    admissions: oneshot::Receiver<Admissions>,
+    surprise: Arc<Notify>,
+}
+
+impl Handed {
+    /// Waits until the loop has found that one of them will not wait for a block; for ever if all do.
+    pub(crate) async fn surprise(&self) {
+        self.surprise.notified().await;
+    }
+
+    /// Waits until the loop has looked at them.
+    pub(crate) async fn admissions(self) -> Result<Admissions, ViewError> {
+        self.admissions.await.map_err(|_| ViewError::Stopped)
+    }
 }
 
 /// How soon a sender needs to know that its records were taken.
@@ -121,21 +158,22 @@ impl Intake {
         *self.is_crowded.borrow() && OVERLOADED <= QUEUE.saturating_sub(self.room.available_permits())
     }
 
-    /// Gives records to the loop, and waits until it has looked at them.
-    pub(crate) async fn submit(&self, records: &[VerifiedRecord], urgency: Urgency) -> Result<Admissions, ViewError> {
+    /// Gives records to the loop.
+    pub(crate) async fn submit(&self, records: Vec<VerifiedRecord>, urgency: Urgency) -> Result<Handed, ViewError> {
         // A full queue is answered at once, so that nobody waits behind a flood.
         let count = u32::try_from(records.len()).map_err(|_| ViewError::Full)?;
         let room = Arc::clone(&self.room).try_acquire_many_owned(count).map_err(|_| ViewError::Full)?;
         if *self.is_crowded.borrow() {
             drop(timeout(HELD_UP_MAX, self.is_crowded.subscribe().wait_for(|is_crowded| !is_crowded)).await);
         }
-        let (answer, answered) = oneshot::channel();
+        let ((sender, admissions), surprise) = (oneshot::channel(), Arc::new(Notify::new()));
+        let answer = Answer { admissions: sender, surprise: Arc::clone(&surprise) };
         let queue = match urgency {
             Urgency::Prompt => &self.prompt,
             Urgency::Patient => &self.patient,
         };
-        queue.try_send(Submit { records: records.to_vec(), answer, _room: room }).map_err(|_| ViewError::Full)?;
-        answered.await.map_err(|_| ViewError::Stopped)
+        queue.try_send(Submit { records, answer, _room: room }).map_err(|_| ViewError::Full)?;
+        Ok(Handed { admissions, surprise })
     }
 }
 
@@ -164,15 +202,15 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn records_are_held_up_until_there_is_room_but_not_for_ever() {
         for gets_room in [true, false] {
-            let ((intake, submitted), records) = (crowded(), [record("a", 1)]);
-            let mut sent = pin!(intake.submit(&records, Urgency::Prompt));
+            let (intake, submitted) = crowded();
+            let mut sent = pin!(intake.submit(vec![record("a", 1)], Urgency::Prompt));
             assert!(waits(sent.as_mut()) && !submitted.is_pressing());
             if gets_room {
                 intake.note_waiting(CROWDED - 1)
             } else {
                 advance(HELD_UP_MAX).await
             }
-            assert!(waits(sent.as_mut()));
+            assert!(!waits(sent.as_mut()));
             assert!(submitted.is_pressing());
         }
     }
@@ -186,10 +224,10 @@ mod tests {
             (true, AT_ONCE + 2, 0, Some(AT_ONCE), Some(2)),
             (true, 2, 1, Some(3), None),
         ] {
-            let ((intake, mut submitted), records) = (Intake::new(), [record("a", 1)]);
+            let (intake, mut submitted) = Intake::new();
             let urgencies = [vec![Urgency::Patient; patient], vec![Urgency::Prompt; prompt]].concat();
             for urgency in urgencies {
-                assert!(waits(pin!(intake.submit(&records, urgency))));
+                intake.submit(vec![record("a", 1)], urgency).await.unwrap();
             }
             let next = pin!(submitted.next(is_held)).poll(&mut Context::from_waker(Waker::noop()));
             assert_eq!(next.map(|next| next.unwrap().len()), heard.map_or(Poll::Pending, Poll::Ready), "{patient}");
@@ -197,12 +235,25 @@ mod tests {
         }
     }
 
+    #[tokio::test]
+    async fn that_a_record_waits_is_no_surprise() {
+        for (admission, is_surprise) in
+            [(Ok(Submission::Pending), false), (Ok(Submission::Final { index: 7 }), true), (Err(ViewError::Full), true)]
+        {
+            let (intake, mut submitted) = Intake::new();
+            let handed = intake.submit(vec![record("a", 1)], Urgency::Patient).await.unwrap();
+            submitted.take_patient().unwrap().remove(0).answer.send(vec![admission]);
+            assert_eq!(!waits(pin!(handed.surprise())), is_surprise);
+            assert_eq!(handed.admissions().await.unwrap().len(), 1);
+        }
+    }
+
     #[tokio::test(start_paused = true)]
     async fn a_node_is_overloaded_while_it_is_crowded_and_holds_up_many() {
         let ((intake, _submitted), records) = (crowded(), vec![record("a", 1); OVERLOADED]);
         let (mut many, mut last) = (
-            pin!(intake.submit(&records[1..], Urgency::Prompt)),
-            Box::pin(intake.submit(&records[..1], Urgency::Prompt)),
+            pin!(intake.submit(records[1..].to_vec(), Urgency::Prompt)),
+            Box::pin(intake.submit(records[..1].to_vec(), Urgency::Prompt)),
         );
         assert!(waits(many.as_mut()) && !intake.is_overloaded());
         assert!(waits(last.as_mut()) && intake.is_overloaded());

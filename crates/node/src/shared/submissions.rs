@@ -7,12 +7,12 @@ use std::{
 
 use plenary_core::Digest;
 use plenary_procedure::record::Refusal;
-use tokio::sync::watch;
+use tokio::sync::oneshot;
 
 /// Refusals that are remembered; older ones are forgotten.
 const REFUSALS_MAX: usize = 10_000;
 
-/// The most records that somebody waits for.
+/// The most watches at a time.
 const WATCHED_MAX: usize = 50_000;
 
 /// The end of a record's way.
@@ -36,7 +36,31 @@ struct Memory {
     refused: BTreeMap<Digest, Refusal>,
     refused_order: VecDeque<Digest>,
     pending: BTreeSet<Digest>,
-    watched: BTreeMap<Digest, watch::Sender<Option<Settled>>>,
+    /// By the record, and by how many watches there were before.
+    watched: BTreeMap<(Digest, u64), oneshot::Sender<Settled>>,
+    watches: u64,
+}
+
+/// A watch on the end of a record's way, which has its place until it is dropped.
+pub(crate) struct Watch<'a> {
+    submissions: &'a Submissions,
+    place: (Digest, u64),
+    settled: oneshot::Receiver<Settled>,
+}
+
+impl Watch<'_> {
+    /// Waits for that end.
+    pub(crate) async fn end(mut self) -> Option<Settled> {
+        (&mut self.settled).await.ok()
+    }
+}
+
+impl Drop for Watch<'_> {
+    fn drop(&mut self) {
+        if !self.settled.is_terminated() {
+            self.submissions.memory().watched.remove(&self.place);
+        }
+    }
 }
 
 impl Submissions {
@@ -61,16 +85,15 @@ impl Submissions {
     }
 
     /// A watch on the end of a record's way; none if too many are watched.
-    pub(crate) fn watch(&self, id: Digest) -> Option<watch::Receiver<Option<Settled>>> {
-        let mut memory = self.memory();
-        if memory.watched.len() >= WATCHED_MAX && !memory.watched.contains_key(&id) {
-            memory.watched.retain(|_, sender| sender.receiver_count() > 0);
-            if memory.watched.len() >= WATCHED_MAX {
-                return None;
-            }
+    pub(crate) fn watch(&self, id: Digest) -> Option<Watch<'_>> {
+        let ((sender, settled), mut memory) = (oneshot::channel(), self.memory());
+        if WATCHED_MAX <= memory.watched.len() {
+            return None;
         }
-        let sender = memory.watched.entry(id).or_insert_with(|| watch::channel(None).0);
-        Some(sender.subscribe())
+        let place = (id, memory.watches);
+        memory.watches = memory.watches.wrapping_add(1);
+        memory.watched.insert(place, sender);
+        Some(Watch { submissions: self, place, settled })
     }
 
     /// Tells those who wait that a record has come to its end.
@@ -92,8 +115,8 @@ impl Submissions {
                 memory.refused.remove(&id);
             }
         }
-        if let Some(sender) = memory.watched.remove(&id) {
-            sender.send_replace(Some(settled));
+        for (_, sender) in memory.watched.extract_if((id, 0)..=(id, u64::MAX), |_, _| true) {
+            drop(sender.send(settled.clone()));
         }
     }
 
@@ -104,18 +127,36 @@ impl Submissions {
 
 #[cfg(test)]
 mod tests {
+    use std::{
+        pin::pin,
+        task::{Context, Poll, Waker},
+    };
+
     use super::*;
+
+    fn id(number: usize) -> Digest {
+        Digest::of(&number.to_le_bytes())
+    }
 
     #[test]
     fn who_waits_no_longer_makes_room() {
         let submissions = Submissions::default();
-        let id = |number: usize| Digest::of(&number.to_le_bytes());
-        let mut watched: Vec<_> = (0..WATCHED_MAX).map(|number| submissions.watch(id(number)).unwrap()).collect();
+        let mut watches: Vec<_> = (0..WATCHED_MAX).map(|number| submissions.watch(id(number)).unwrap()).collect();
         assert!(submissions.watch(id(WATCHED_MAX)).is_none());
-        assert!(submissions.watch(id(0)).is_some());
-        watched.pop();
-        let last = submissions.watch(id(WATCHED_MAX)).unwrap();
-        submissions.settle(id(WATCHED_MAX), Settled::Final { index: 7 });
-        assert_eq!(*last.borrow(), Some(Settled::Final { index: 7 }));
+        watches.pop();
+        assert!(submissions.watch(id(WATCHED_MAX)).is_some());
+        drop(watches);
+        assert!(submissions.memory().watched.is_empty());
+    }
+
+    #[test]
+    fn all_who_wait_for_a_record_hear_of_its_end_and_nobody_else() {
+        let submissions = Submissions::default();
+        let [first, gone, second, other] = [1, 1, 1, 2].map(|number| submissions.watch(id(number)).unwrap());
+        drop(gone);
+        submissions.settle(id(1), Settled::Final { index: 7 });
+        let heard = [first, second, other].map(|watch| pin!(watch.end()).poll(&mut Context::from_waker(Waker::noop())));
+        let end = Poll::Ready(Some(Settled::Final { index: 7 }));
+        assert_eq!(heard, [end.clone(), end, Poll::Pending]);
     }
 }

@@ -60,7 +60,7 @@ pub struct RefusalLine {
     pub data: FaultData,
 }
 
-pub(crate) type Look = (Digest, Option<u64>, Option<VerifiedRecord>);
+type Look = (Digest, Option<u64>, Option<VerifiedRecord>);
 
 /// A record's id, and how far it has come once the node has looked at it.
 type Sent = (Digest, view::Submission);
@@ -98,17 +98,20 @@ fn lost<T>() -> Result<T, Fault> {
 /// Those that are not done by `limit` are given up.
 pub(crate) async fn submit_all(
     context: &Context,
-    calls: Vec<Arguments>,
+    mut calls: Vec<Arguments>,
     limit: Option<Instant>,
 ) -> Vec<Result<Answer, Fault>> {
     let deadlines: Vec<_> = calls.iter().map(deadline).collect();
-    // The parts of a batch are sent in one after the other, so each would wait anew.
-    let is_patient = matches!(deadlines.as_slice(), [Some(_)]);
+    if let [Some(deadline)] = deadlines[..]
+        && let Some(call) = calls.pop()
+    {
+        return vec![within(limit, submit_and_wait(context, call, deadline)).await];
+    }
     let (mut sent, mut calls) = (Vec::with_capacity(calls.len()), calls.into_iter());
     while 0 < calls.len() {
         let some: Vec<_> = calls.by_ref().take(limits::RECORDS_AT_ONCE).collect();
         let count = some.len();
-        sent.extend(send_in(context, some, is_patient, limit).await.unwrap_or_else(|fault| vec![Err(fault); count]));
+        sent.extend(send_in(context, some, limit).await.unwrap_or_else(|fault| vec![Err(fault); count]));
     }
     let answer = |(sent, deadline): (Result<Sent, Fault>, _)| async move {
         within(limit, settle(context, sent?, deadline)).await
@@ -123,26 +126,26 @@ async fn within<T>(limit: Option<Instant>, work: impl Future<Output = Result<T, 
     }
 }
 
+/// Carries out a lone call that waits, whose sender needs to hear of nothing but the end.
+async fn submit_and_wait(context: &Context, call: Arguments, deadline: Instant) -> Result<Answer, Fault> {
+    match look_at_all(context, vec![call]).await?.pop().unwrap_or_else(lost)? {
+        (id, Some(index), _) => settle(context, (id, view::Submission::Final { index }), None).await,
+        (id, None, Some(record)) => conclude(context, (id, context.view.submit_and_wait(record, deadline).await?)),
+        (_, None, None) => lost(),
+    }
+}
+
 /// Verifies records and hands them to the node together, since to wake a thread costs as much as to verify one.
 async fn send_in(
     context: &Context,
     calls: Vec<Arguments>,
-    is_patient: bool,
     limit: Option<Instant>,
 ) -> Result<Vec<Result<Sent, Fault>>, Fault> {
-    let looks = context.check_records(calls.len(), move |view| {
-        let texts = calls.iter().map(|call| call.text("record").unwrap_or_default());
-        Ok(Vec::from_iter(UnreadRecord::all(texts.collect()).map(|file| look_at(view, &file))))
-    });
-    let looks = within(limit, looks).await?;
+    let looks = within(limit, look_at_all(context, calls)).await?;
     let new: Vec<_> = looks.iter().flatten().filter_map(|(_, _, record)| record.clone()).collect();
     let count = new.len();
     let admit = async {
-        let admitted = match (count, is_patient) {
-            (0, _) => Vec::new(),
-            (_, true) => context.view.submit_patiently(new).await?,
-            (_, false) => context.view.submit_all(new).await?,
-        };
+        let admitted = if new.is_empty() { Vec::new() } else { context.view.submit_all(new).await? };
         Ok(Vec::from_iter(admitted.into_iter().map(|admitted| admitted.map_err(Fault::from))))
     };
     let mut admitted = within(limit, admit).await.unwrap_or_else(|fault| vec![Err(fault); count]).into_iter();
@@ -167,6 +170,11 @@ async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>)
         }
         (refused @ view::Submission::Refused(_), _) => refused,
     };
+    conclude(context, (id, state))
+}
+
+/// The answer about a record that the ledger did not have when it was sent in.
+fn conclude(context: &Context, (id, state): Sent) -> Result<Answer, Fault> {
     match state {
         view::Submission::Refused(refusal) => Err(refusal.into()),
         // What has just become final is still in memory, and another thread would cost more than to read it here.
@@ -174,6 +182,15 @@ async fn settle(context: &Context, (id, state): Sent, deadline: Option<Instant>)
             Answer::about(context.view.as_ref(), id, state)
         }
     }
+}
+
+async fn look_at_all(context: &Context, calls: Vec<Arguments>) -> Result<Vec<Result<Look, Fault>>, Fault> {
+    let records = calls.len();
+    let look = move |view: &dyn View| {
+        let texts = calls.iter().map(|call| call.text("record").unwrap_or_default());
+        Ok(Vec::from_iter(UnreadRecord::all(texts.collect()).map(|file| look_at(view, &file))))
+    };
+    context.check_records(records, look).await
 }
 
 /// Reads and verifies a record that the ledger does not have yet.

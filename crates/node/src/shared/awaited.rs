@@ -8,16 +8,16 @@ use plenary_core::{Digest, Moment, Name};
 const AWAITED_MAX: usize = 20_000;
 
 /// A document that a waiting record names.
-pub(super) struct Awaited {
-    pub(super) bytes: u64,
+pub(crate) struct Awaited {
+    pub(crate) bytes: u64,
     /// When the record lapses.
-    pub(super) lapses: Moment,
+    pub(crate) lapses: Moment,
     /// The owner whose quota it counts for.
-    pub(super) owner: Option<Name>,
+    pub(crate) owner: Option<Name>,
 }
 
 #[derive(Default)]
-pub(super) struct AwaitedDocuments {
+pub(crate) struct AwaitedDocuments {
     all: BTreeMap<Digest, Awaited>,
     /// None lapses before this. One record may name hundreds, and a full table must not be gone through for each.
     lasting: Moment,
@@ -25,7 +25,7 @@ pub(super) struct AwaitedDocuments {
 
 impl AwaitedDocuments {
     /// Remembers a document, if there is room or one that has lapsed makes it.
-    pub(super) fn add(&mut self, digest: Digest, awaited: Awaited, now: Moment) {
+    pub(crate) fn add(&mut self, digest: Digest, awaited: Awaited, now: Moment) {
         if AWAITED_MAX <= self.all.len() && self.lasting <= now {
             self.all.retain(|_, awaited| now < awaited.lapses);
             self.lasting = self.all.values().map(|awaited| awaited.lapses).min().unwrap_or(Moment::LAST);
@@ -37,12 +37,12 @@ impl AwaitedDocuments {
     }
 
     /// What is known of a document, unless its record has lapsed.
-    pub(super) fn get(&self, digest: &Digest, now: Moment) -> Option<&Awaited> {
+    pub(crate) fn get(&self, digest: &Digest, now: Moment) -> Option<&Awaited> {
         self.all.get(digest).filter(|awaited| now < awaited.lapses)
     }
 
     /// The log names a document.
-    pub(super) fn remove(&mut self, digest: &Digest) {
+    pub(crate) fn remove(&mut self, digest: &Digest) {
         self.all.remove(digest);
     }
 }
