@@ -5,6 +5,10 @@
 /// Brackets in strings do not count. What is not JSON may come out either way;
 /// the parser that follows refuses it.
 pub(crate) fn exceeds(text: &[u8], limit: usize) -> bool {
+    // Most bodies have too few brackets, and to go through the escapes of a record takes longer than to count them.
+    if memchr::memchr2_iter(b'[', b'{', text).nth(limit).is_none() {
+        return false;
+    }
     let (mut depth, mut rest) = (0_usize, text);
     while let Some((byte, after)) = rest.split_first() {
         rest = after;
