@@ -21,7 +21,7 @@ use tokio::{
 };
 
 /// The longest wait that a node is asked for at once.
-const WAIT_MS: u64 = 9_000;
+const WAIT_MS: &str = "9000";
 
 /// How long a call may take, that wait included.
 const CALL_TIMEOUT: Duration = Duration::from_secs(24);
@@ -100,13 +100,12 @@ impl Sender {
 
     /// Sends a record in a call of its own, which waits until it is final; none if it is to be sent again.
     pub async fn submit(&mut self, record: &Quoted) -> Result<Option<Progress>, ClientError> {
-        let params = format!(r#"{{"record":{},"wait_ms":{WAIT_MS}}}"#, record.0);
-        self.call("ledger_submitRecord", &params).await
+        self.call("ledger_submitRecord", ("record", &record.0)).await
     }
 
     /// Waits until a record that was taken is final, or for `WAIT_MS`; none if the node is to be asked again.
     pub async fn follow(&mut self, Hash(id): Hash) -> Result<Option<Progress>, ClientError> {
-        self.call("ledger_getSubmission", &format!(r#"{{"id":"{id}","wait_ms":{WAIT_MS}}}"#)).await
+        self.call("ledger_getSubmission", ("id", &format!(r#""{id}""#))).await
     }
 
     /// Sends records in one batch, which waits for none; none for each that is to be sent again.
@@ -130,8 +129,10 @@ impl Sender {
         }
     }
 
-    async fn call(&mut self, method: &str, params: &str) -> Result<Option<Progress>, ClientError> {
-        let body = [r#"{"id":1,"jsonrpc":"2.0","method":""#, method, r#"","params":"#, params, "}"];
+    /// Makes a call that waits, and has one more parameter.
+    async fn call(&mut self, method: &str, (name, value): (&str, &str)) -> Result<Option<Progress>, ClientError> {
+        let (begin, wait) = (r#"{"id":1,"jsonrpc":"2.0","method":""#, r#","wait_ms":"#);
+        let body = [begin, method, r#"","params":{""#, name, r#"":"#, value, wait, WAIT_MS, "}}"];
         let Some(answer) = self.exchange(&body).await? else { return Ok(None) };
         self.judge(self.decode(answer)?)
     }
