@@ -1,10 +1,6 @@
 //! What such a node shows, in each of its moods.
 
-use std::{
-    collections::BTreeSet,
-    future::pending,
-    thread::{self},
-};
+use std::{collections::BTreeSet, future::pending, thread};
 
 use plenary_core::{
     block::{Height, TreeHead},
