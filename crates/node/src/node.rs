@@ -72,7 +72,6 @@ use crate::{
         stages::Stage,
         statement::Statement,
         status::Trouble,
-        submissions::Settled,
     },
     signer::Signer,
     validators::Schedule,
@@ -345,9 +344,11 @@ impl Node {
         // In the block's order they lie near each other in the mempool.
         let mut records = Vec::from_iter(&delta.records);
         records.sort_unstable_by_key(|(_, index)| **index);
-        for (record, index) in records {
+        let entry = |index: u64| delta.entries.get(usize::try_from(index.checked_sub(delta.first)?).ok()?);
+        let entries = records.iter().filter_map(|(id, index)| Some((**id, **index, entry(**index)?.as_slice())));
+        self.shared.submissions.entered(entries);
+        for (record, _) in records {
             self.mempool.remove(record);
-            self.shared.submissions.settle(*record, Settled::Final { index: *index });
         }
         for lapsed in self.mempool.expire(block.header.time) {
             self.shared.submissions.lapsed(&lapsed);

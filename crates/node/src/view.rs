@@ -16,7 +16,7 @@ use plenary_rpc::{
     view::{
         Answer, Answered, BlockView, ChangeView, CheckpointView, ContradictionView, DocumentCounts, DocumentView,
         NodeStatus, Peer, Phase, Reach, ReceiptView, Seat, SeenAt, SlotView, Software, SubjectView, Submission,
-        ValidatorView, View, ViewError,
+        ValidatorView, View, ViewError, Waited,
     },
 };
 use plenary_store::Error as StoreError;
@@ -88,11 +88,7 @@ impl NodeView {
         if let Some((target, _)) = self.shared.status.get().behind.filter(|(target, _)| *target > at) {
             return Err(ViewError::Syncing { at, target });
         }
-        let (reachable, missing) = self.shared.reach();
-        let needed = self.shared.schedule().current.policy.quorum();
-        if reachable.len() < needed {
-            return Err(ViewError::NoQuorum { reachable, missing, needed });
-        }
+        self.shared.check_reach()?;
         self.shared.intake.submit(records, urgency).await
     }
 }
@@ -371,7 +367,7 @@ impl View for NodeView {
         Box::pin(async move { self.hand_in(records, Urgency::Prompt).await?.admissions().await })
     }
 
-    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission> {
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Waited> {
         Box::pin(async move {
             let id = record.raw().id();
             let watch = self.shared.submissions.watch(id).ok_or(ViewError::Full)?;
@@ -381,13 +377,13 @@ impl View for NodeView {
                 end = timeout_at(deadline, watch.end()) => end.ok().flatten(),
                 () = handed.surprise() => None,
             };
-            if let Some(Settled::Final { index }) = end {
-                return Ok(Submission::Final { index });
+            if let Some(Settled::Final { index, entry }) = end {
+                return Ok(Waited::Entered { index, entry });
             }
-            match handed.admissions().await?.pop().ok_or(ViewError::Stopped)?? {
-                Submission::Pending | Submission::Unknown => self.settled(id, deadline).await,
-                ended @ (Submission::Final { .. } | Submission::Refused(_)) => Ok(ended),
-            }
+            Ok(Waited::Known(match handed.admissions().await?.pop().ok_or(ViewError::Stopped)?? {
+                Submission::Pending | Submission::Unknown => self.settled(id, deadline).await?,
+                ended @ (Submission::Final { .. } | Submission::Refused(_)) => ended,
+            }))
         })
     }
 
@@ -404,7 +400,7 @@ impl View for NodeView {
                 Some(known) => return Ok(known),
             }
             match timeout_at(deadline, watch.end()).await {
-                Ok(Some(Settled::Final { index })) => Ok(Submission::Final { index }),
+                Ok(Some(Settled::Final { index, .. })) => Ok(Submission::Final { index }),
                 Ok(Some(Settled::Refused(refusal))) => Ok(Submission::Refused(refusal)),
                 Ok(None) => Err(ViewError::Stopped),
                 Err(_) => Ok(self.known(id)?.unwrap_or(Submission::Unknown)),

@@ -27,7 +27,7 @@ pub(crate) mod subjects;
 mod workers;
 
 pub(crate) use self::{
-    method::{Context, Handler, Json, Method, MethodInfo, Reply, methods, read, wait},
+    method::{Caller, Context, Handler, Json, Method, MethodInfo, Reply, methods, read, wait},
     noun::{Found, Lookup, Shown, named},
     page::{Cursor, Page},
     params::{Arguments, CURSOR, EntryAt, Kind, LIMIT, Order, Param, optional, required},

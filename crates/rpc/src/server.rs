@@ -31,7 +31,7 @@ use crate::{
     reason::Reason,
     server::{
         body::{RequestBody, ResponseBody},
-        connection::{Connection, Stop},
+        connection::{Common, Connection, Stop},
         connections::Connections,
         endpoint::Endpoint,
         guard::Guard,
@@ -181,17 +181,16 @@ fn begin(
 }
 
 async fn attend(connection: Connection, guard: Guard, client: IpAddr, quota: SendQuota, mut stop: Stop) {
-    let (own, idle) = (stop.clone(), connection.idle.clone());
+    let (common, idle) = (Arc::new(Common { stop: stop.clone(), quota }), connection.idle.clone());
     let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
         let mut request = RequestBody::of(request, idle.clone());
         request.extensions_mut().insert(Client(client));
-        request.extensions_mut().insert(own.clone());
-        request.extensions_mut().insert(quota.clone());
-        let (quota, idle, path) = (quota.clone(), idle.clone(), request.uri().path().to_owned());
+        request.extensions_mut().insert(Arc::clone(&common));
+        let (common, idle, path) = (Arc::clone(&common), idle.clone(), request.uri().path().to_owned());
         let answer = guard.clone().answer(request);
         async move {
             let refuse = |fault| response::refuse_at(&path, response::status_of(&fault), fault);
-            let answer = quota.hold(answer.await).unwrap_or_else(refuse);
+            let answer = common.quota.hold(answer.await).unwrap_or_else(refuse);
             Ok::<_, std::convert::Infallible>(ResponseBody::of(answer, idle))
         }
     });
@@ -219,5 +218,5 @@ async fn describe(State(document): State<Arc<str>>, asked: HeaderMap) -> Respons
     let mut headers = HeaderMap::new();
     response::harden(&mut headers);
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-    compression::gzip(&asked, (headers, document.to_string()).into_response()).await
+    compression::gzip(compression::takes_gzip(&asked), (headers, document.to_string()).into_response()).await
 }

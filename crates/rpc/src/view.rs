@@ -365,6 +365,20 @@ pub enum Submission {
     Refused(Refusal),
 }
 
+/// What became of a record that was waited for.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Waited {
+    /// It became final meanwhile.
+    Entered {
+        /// The entry's place in the log.
+        index: u64,
+        /// The entry, which thus need not be read.
+        entry: Vec<u8>,
+    },
+    /// Anything else; it may be final too.
+    Known(Submission),
+}
+
 /// A call that was answered.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Answered {
@@ -495,8 +509,8 @@ pub trait View: Send + Sync + 'static {
     /// Sends records in, in their order; what became of each, unless none can be taken now.
     fn submit_all(&self, records: Vec<VerifiedRecord>) -> Answer<'_, Vec<Result<Submission, ViewError>>>;
 
-    /// Sends a record in, and answers as [`View::settled`] does.
-    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission>;
+    /// Sends a record in, and waits as [`View::settled`] does.
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Waited>;
 
     /// Whether more records come than the node can take.
     fn is_overloaded(&self) -> bool {

@@ -22,7 +22,7 @@ use plenary_procedure::{
 use plenary_rpc::view::{
     Answer, BlockView, ChangeView, Check, CheckpointView, ContradictionView, DocumentCounts, DocumentView, NodeStatus,
     Peer, Phase, Reach, ReceiptView, Seat, SeenAt, SlotView, Software, SubjectView, Submission, ValidatorView, View,
-    ViewError,
+    ViewError, Waited,
 };
 use tokio::{sync::watch, time::Instant};
 
@@ -298,14 +298,15 @@ impl View for Node {
         })
     }
 
-    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Submission> {
+    fn submit_and_wait(&self, record: VerifiedRecord, deadline: Instant) -> Answer<'_, Waited> {
         self.inner.lock().unwrap().patient += 1;
         Box::pin(async move {
             let id = record.raw().id();
-            match self.submit(record).await? {
-                Submission::Pending | Submission::Unknown => self.settled(id, deadline).await,
-                ended @ (Submission::Final { .. } | Submission::Refused(_)) => Ok(ended),
-            }
+            Ok(match self.submit(record).await? {
+                Submission::Pending | Submission::Unknown => Waited::Known(self.settled(id, deadline).await?),
+                Submission::Final { index } => Waited::Entered { index, entry: self.entry(index)?.unwrap() },
+                refused @ Submission::Refused(_) => Waited::Known(refused),
+            })
         })
     }
 

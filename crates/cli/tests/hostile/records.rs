@@ -1,6 +1,6 @@
 //! Records as somebody sends them who keeps no rule: each refused for its own reason.
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use plenary_core::{
     hash::Digest,
@@ -13,6 +13,7 @@ use ssh_key::{
     Algorithm, HashAlg, LineEnding, Signature as RawSignature, SshSig,
     public::{Ed25519PublicKey, KeyData},
 };
+use tokio::task::JoinSet;
 
 use crate::{
     author::{Author, now},
@@ -223,6 +224,24 @@ async fn each_wrong_record_has_its_reason() {
     let log = network.log("operator-a");
     assert!(log.lines().count() < 50, "{log}");
     resend(&network, &author).await;
+}
+
+/// A sender that waits is handed its entry by the loop; who asks later, or elsewhere, is answered from the store.
+#[tokio::test(flavor = "multi_thread")]
+async fn each_who_waits_for_one_block_hears_of_its_own_entry() {
+    let network = Network::start().await;
+    let (author, mut heights) = (Author::secretariat(&network), Vec::new());
+    while heights.len() == BTreeSet::from_iter(&heights).len() {
+        let mut senders = JoinSet::new();
+        for number in heights.len()..heights.len() + 20 {
+            let (client, file) = (network.client("operator-a"), author.registers(&format!("waiting-{number}")));
+            senders.spawn(async move { (id_of(file.as_bytes()), client.submit(&file, PATIENCE).await.unwrap()) });
+        }
+        for (id, heard) in senders.join_all().await {
+            assert_eq!(heard, network.client("regulator-b").submission(id, PATIENCE).await.unwrap());
+            heights.push(heard.record.unwrap().height.0);
+        }
+    }
 }
 
 /// Sends a sound record, and then again, also under another signature.

@@ -21,6 +21,7 @@ use plenary_rpc::{
     view::{
         Answer, BlockView, ChangeView, CheckpointView, ContradictionView, DocumentCounts, DocumentView, NodeStatus,
         Peer, Reach, ReceiptView, SeenAt, SlotView, Software, SubjectView, Submission, ValidatorView, View, ViewError,
+        Waited,
     },
 };
 use tokio::{sync::watch, time::Instant};
@@ -269,7 +270,7 @@ impl View for HistoricalView {
         Box::pin(async { Err(ViewError::NotHeld) })
     }
 
-    fn submit_and_wait(&self, _: VerifiedRecord, _: Instant) -> Answer<'_, Submission> {
+    fn submit_and_wait(&self, _: VerifiedRecord, _: Instant) -> Answer<'_, Waited> {
         Box::pin(async { Err(ViewError::NotHeld) })
     }
 

@@ -15,7 +15,6 @@ use crate::{
     shared::{
         intake::{Admissions, Submit, Submitted},
         stages::Stage,
-        submissions::Settled,
     },
 };
 
@@ -116,7 +115,7 @@ impl Node {
             }
             self.backlog.remove(&id);
             self.shared.counters.refused(&refusal);
-            self.shared.submissions.settle(id, Settled::Refused(refusal.clone()));
+            self.shared.submissions.refused(id, refusal.clone());
             return Ok(Ok(Submission::Refused(refusal)));
         }
         let waits = if may_send { self.send_and_keep(&record) } else { self.backlog.hold(record.clone()) };

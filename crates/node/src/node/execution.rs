@@ -21,7 +21,7 @@ use crate::{
         mempool::Mempool,
         verification::{Batch, Pace, Verifiers},
     },
-    shared::{Shared, stages::Stage, submissions::Settled},
+    shared::{Shared, stages::Stage},
 };
 
 /// Blocks of one height whose outcome is kept: one for each of the rounds that may still matter.
@@ -111,7 +111,7 @@ impl BlockExecutor {
         };
         // Another node may have taken its record in by a block that is not here yet.
         for (id, refusal) in sifted.refused.into_iter().filter(|(id, _)| self.shared.submissions.is_pending(id)) {
-            self.shared.submissions.settle(id, Settled::Refused(refusal));
+            self.shared.submissions.refused(id, refusal);
         }
         Ok(sifted.is_worth_a_block)
     }
@@ -137,7 +137,7 @@ impl BlockExecutor {
             // What cannot be taken makes room for what can, however much of it others have sent.
             for (id, refusal) in proposal.refused {
                 mempool.remove(&id);
-                self.shared.submissions.settle(id, Settled::Refused(refusal));
+                self.shared.submissions.refused(id, refusal);
             }
             if proposal.block.is_some() {
                 break proposal.block;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use plenary_consensus::Participation;
-use plenary_core::{Clock, Name};
-use plenary_rpc::view::Check;
+use plenary_core::Clock;
+use plenary_rpc::view::{Check, ViewError};
 use rustix::fs::{StatVfsMountFlags, statvfs};
 use tokio::time::Instant;
 
@@ -61,14 +61,19 @@ impl Shared {
             .collect()
     }
 
-    /// Which validators are connected to this node, and which are not.
-    pub(crate) fn reach(&self) -> (Vec<Name>, Vec<Name>) {
+    /// Fails unless a quorum of validators is connected to this node, and then says who is and who is not.
+    pub(crate) fn check_reach(&self) -> Result<(), ViewError> {
         let (status, schedule) = (self.status.get(), self.schedule());
-        let is_connected = |peer| status.peers.get(peer).is_some_and(|seen| seen.since.is_some());
-        let (here, gone): (Vec<&ValidatorSeat>, Vec<&ValidatorSeat>) =
-            schedule.current.seats.iter().partition(|seat| self.is_own(seat) || is_connected(&seat.peer));
+        let is_here = |seat: &&ValidatorSeat| {
+            self.is_own(seat) || status.peers.get(&seat.peer).is_some_and(|seen| seen.since.is_some())
+        };
+        let (seats, needed) = (&schedule.current.seats, schedule.current.policy.quorum());
+        if needed <= seats.iter().filter(is_here).count() {
+            return Ok(());
+        }
+        let (here, gone) = seats.iter().partition(is_here);
         let names = |seats: Vec<&ValidatorSeat>| seats.iter().map(|seat| seat.validator.name.clone()).collect();
-        (names(here), names(gone))
+        Err(ViewError::NoQuorum { reachable: names(here), missing: names(gone), needed })
     }
 
     pub(crate) fn is_reachable(&self, seat: &ValidatorSeat, status: &Status) -> bool {

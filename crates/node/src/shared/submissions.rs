@@ -22,6 +22,8 @@ pub(crate) enum Settled {
     Final {
         /// Index of its entry.
         index: u64,
+        /// The entry.
+        entry: Vec<u8>,
     },
     /// It cannot be taken.
     Refused(Refusal),
@@ -39,6 +41,15 @@ struct Memory {
     /// By the record, and by how many watches there were before.
     watched: BTreeMap<(Digest, u64), oneshot::Sender<Settled>>,
     watches: u64,
+}
+
+impl Memory {
+    fn settle(&mut self, id: Digest, settled: impl Fn() -> Settled) {
+        self.pending.remove(&id);
+        for (_, sender) in self.watched.extract_if((id, 0)..=(id, u64::MAX), |_, _| true) {
+            drop(sender.send(settled()));
+        }
+    }
 }
 
 /// A watch on the end of a record's way, which has its place until it is dropped.
@@ -96,27 +107,26 @@ impl Submissions {
         Some(Watch { submissions: self, place, settled })
     }
 
-    /// Tells those who wait that a record has come to its end.
-    pub(crate) fn settle(&self, id: Digest, settled: Settled) {
+    /// Tells those who wait for any of a block's records its index and its entry.
+    pub(crate) fn entered<'a>(&self, records: impl Iterator<Item = (Digest, u64, &'a [u8])>) {
         let mut memory = self.memory();
-        memory.pending.remove(&id);
-        match &settled {
-            Settled::Refused(refusal) => {
-                if memory.refused.insert(id, refusal.clone()).is_none() {
-                    memory.refused_order.push_back(id);
-                }
-                if memory.refused_order.len() > REFUSALS_MAX
-                    && let Some(oldest) = memory.refused_order.pop_front()
-                {
-                    memory.refused.remove(&oldest);
-                }
-            }
-            Settled::Final { .. } => {
-                memory.refused.remove(&id);
-            }
+        for (id, index, entry) in records {
+            memory.refused.remove(&id);
+            memory.settle(id, || Settled::Final { index, entry: entry.to_vec() });
         }
-        for (_, sender) in memory.watched.extract_if((id, 0)..=(id, u64::MAX), |_, _| true) {
-            drop(sender.send(settled.clone()));
+    }
+
+    /// Tells those who wait for a record that it cannot be taken, and remembers why.
+    pub(crate) fn refused(&self, id: Digest, refusal: Refusal) {
+        let mut memory = self.memory();
+        memory.settle(id, || Settled::Refused(refusal.clone()));
+        if memory.refused.insert(id, refusal).is_none() {
+            memory.refused_order.push_back(id);
+        }
+        if memory.refused_order.len() > REFUSALS_MAX
+            && let Some(oldest) = memory.refused_order.pop_front()
+        {
+            memory.refused.remove(&oldest);
         }
     }
 
@@ -154,9 +164,9 @@ mod tests {
         let submissions = Submissions::default();
         let [first, gone, second, other] = [1, 1, 1, 2].map(|number| submissions.watch(id(number)).unwrap());
         drop(gone);
-        submissions.settle(id(1), Settled::Final { index: 7 });
+        submissions.entered([(id(3), 6, b"other".as_slice()), (id(1), 7, b"entry")].into_iter());
         let heard = [first, second, other].map(|watch| pin!(watch.end()).poll(&mut Context::from_waker(Waker::noop())));
-        let end = Poll::Ready(Some(Settled::Final { index: 7 }));
+        let end = Poll::Ready(Some(Settled::Final { index: 7, entry: b"entry".to_vec() }));
         assert_eq!(heard, [end.clone(), end, Poll::Pending]);
     }
 }

@@ -5,12 +5,11 @@
 
 use std::{future::Future, num::NonZero, pin::Pin, sync::Arc, thread, time::Duration};
 
-use axum::http::Extensions;
 use rustix::time::{ClockId, clock_gettime};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
-use tokio::{sync::Semaphore, task::spawn_blocking};
+use tokio::{sync::Semaphore, task::spawn_blocking, time::Instant};
 
 use crate::{
     fault::Fault,
@@ -18,7 +17,7 @@ use crate::{
         self,
         rate::{ClientBucket, Rate},
     },
-    methods::{Arguments, Param, workers::Workers},
+    methods::{Arguments, Param, events::subscription::Subscriptions, workers::Workers},
     reason::Reason,
     view::View,
 };
@@ -113,6 +112,15 @@ pub(super) fn to_json<T: Serialize>(answer: &T) -> Result<Json, Fault> {
     to_raw_value(answer).map_err(|_| Fault::new(Reason::INTERNAL, "the answer cannot be written as JSON"))
 }
 
+/// Whom a call is carried out for.
+#[derive(Clone)]
+pub(crate) struct Caller {
+    /// What pays for its work.
+    pub(crate) bucket: ClientBucket,
+    /// Those of the websocket that it came over.
+    pub(crate) subscriptions: Option<Subscriptions>,
+}
+
 /// Where calls are carried out: the view, and how many may read it at once.
 #[derive(Clone)]
 pub struct Context {
@@ -120,8 +128,8 @@ pub struct Context {
     pub(crate) view: Arc<dyn View>,
     /// How many calls one address may make.
     pub(crate) rate: Rate,
-    /// What belongs to one call: who pays for its work, and the subscriptions of the websocket that it came over.
-    pub(crate) extensions: Extensions,
+    /// None unless it is that of one call.
+    pub(crate) caller: Option<Caller>,
     reads: Arc<Semaphore>,
     checks: Arc<Semaphore>,
     checkers: Arc<Workers>,
@@ -132,6 +140,17 @@ pub struct Context {
 fn work_done() -> Duration {
     let worked = clock_gettime(ClockId::ThreadCPUTime);
     Duration::try_from(worked).unwrap_or_default()
+}
+
+/// Does `work`, for which `bucket` pays if it takes long.
+fn charged<T>(bucket: &ClientBucket, work: impl FnOnce() -> T) -> T {
+    let (begun, before) = (Instant::now(), work_done());
+    let result = work();
+    // To read a thread's own clock is a call of the system, and no thread works for longer than has passed.
+    if limits::CALL_WORK <= begun.elapsed() {
+        bucket.charge_for(work_done().saturating_sub(before));
+    }
+    result
 }
 
 fn lost<E>(_: E) -> Fault {
@@ -147,12 +166,17 @@ impl Context {
         Self {
             view,
             rate: Rate::default(),
-            extensions: Extensions::new(),
+            caller: None,
             reads: semaphore(limits::READS_MAX),
             checks: semaphore(checks.saturating_mul(limits::RECORDS_AT_ONCE * 2)),
             checkers: Arc::new(Workers::new(checks)),
             dossiers: semaphore(limits::DOSSIERS_MAX),
         }
+    }
+
+    /// The same for one call.
+    pub(crate) fn of(&self, caller: Option<Caller>) -> Self {
+        Self { caller, ..self.clone() }
     }
 
     /// Reads on a thread that may block, once there is a permit.
@@ -210,15 +234,14 @@ impl Context {
         read: F,
     ) -> Result<impl FnOnce() -> T + Send + use<T, F>, Fault> {
         let permit = Arc::clone(permits).acquire_many_owned(count).await.map_err(lost)?;
-        let (view, bucket) = (Arc::clone(&self.view), self.extensions.get::<ClientBucket>().cloned());
+        let (view, bucket) = (Arc::clone(&self.view), self.caller.as_ref().map(|caller| caller.bucket.clone()));
         // The permit goes along, so that a caller that leaves does not free it before
         // the thread is free.
         Ok(move || {
-            let begun = work_done();
-            let answer = read(view.as_ref());
-            if let Some(bucket) = bucket {
-                bucket.charge_for(work_done().saturating_sub(begun));
-            }
+            let answer = match &bucket {
+                Some(bucket) => charged(bucket, || read(view.as_ref())),
+                None => read(view.as_ref()),
+            };
             drop(permit);
             answer
         })
@@ -233,5 +256,25 @@ impl Context {
             }
             Handler::Wait(wait) => wait(self.clone(), arguments).await,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::Ipv4Addr;
+
+    use super::*;
+    use crate::limits::rate::RateLimiter;
+
+    #[tokio::test]
+    async fn long_work_is_paid_for() {
+        let limiter = Arc::new(RateLimiter::new(Rate { per_second: 1, burst: 100 }));
+        let (client, now) = (Ipv4Addr::LOCALHOST.into(), Instant::now());
+        assert_eq!(limiter.take(client, 0, now), Ok(()));
+        charged(&ClientBucket { limiter: Arc::clone(&limiter), client }, || {
+            let end = work_done() + limits::CALL_WORK * 3;
+            while work_done() < end {}
+        });
+        assert!(limiter.take(client, 98, now).is_err());
     }
 }

@@ -18,12 +18,12 @@ const SMALL_BYTES: u64 = 1_400;
 /// How many answers are packed at once; further ones go as they are.
 static PACKING: Semaphore = Semaphore::const_new(4);
 
-/// Packs the answer to a request with the headers `asked`, where that is wanted and worth it.
-pub(crate) async fn gzip(asked: &HeaderMap, answer: Response) -> Response {
+/// Packs an answer, where that `is_wanted` and worth it.
+pub(crate) async fn gzip(is_wanted: bool, answer: Response) -> Response {
     let (mut parts, body) = answer.into_parts();
     parts.headers.append(header::VARY, HeaderValue::from_static("accept-encoding"));
     let is_large = body.size_hint().exact().is_some_and(|bytes| SMALL_BYTES < bytes);
-    let Some(Ok(turn)) = (is_large && takes_gzip(asked)).then(|| PACKING.try_acquire()) else {
+    let Some(Ok(turn)) = (is_large && is_wanted).then(|| PACKING.try_acquire()) else {
         return Response::from_parts(parts, body);
     };
     let bytes = to_bytes(body, usize::MAX).await;
@@ -38,7 +38,8 @@ pub(crate) async fn gzip(asked: &HeaderMap, answer: Response) -> Response {
     Response::from_parts(parts, Body::from(packed))
 }
 
-fn takes_gzip(headers: &HeaderMap) -> bool {
+/// Whether a request with these headers wants it.
+pub(crate) fn takes_gzip(headers: &HeaderMap) -> bool {
     let lists = headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|list| list.to_str().ok());
     lists.flat_map(|list| list.split(',')).any(|coding| {
         let (name, weight) = coding.split_once(';').unwrap_or((coding, "q=1"));

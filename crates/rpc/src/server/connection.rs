@@ -5,6 +5,7 @@ use std::{
     io,
     net::IpAddr,
     pin::Pin,
+    sync::Arc,
     task::{Context, Poll, ready},
     time::Duration,
 };
@@ -19,7 +20,7 @@ use tokio::{
 
 use crate::{
     limits::{self, quota::Permit},
-    server::idle::IdleClock,
+    server::{idle::IdleClock, send_quota::SendQuota},
 };
 
 /// A connection that ends when its client does not take what is sent to it.
@@ -109,6 +110,19 @@ impl AsyncWrite for Connection {
     }
 }
 
+/// What the requests of one connection have in common.
+pub(crate) struct Common {
+    pub(crate) stop: Stop,
+    pub(crate) quota: SendQuota,
+}
+
+impl Common {
+    /// That of the connection that a request came over; none if no server has brought it.
+    pub(crate) fn of(extensions: &Extensions) -> Option<&Self> {
+        extensions.get::<Arc<Self>>().map(Arc::as_ref)
+    }
+}
+
 /// Tells what is open for long that the server stops, and waits for whatever keeps one.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Stop(pub(crate) Option<watch::Receiver<()>>);
@@ -116,7 +130,7 @@ pub(crate) struct Stop(pub(crate) Option<watch::Receiver<()>>);
 impl Stop {
     /// The one of the connection that a request came over.
     pub(crate) fn of(extensions: &Extensions) -> Self {
-        extensions.get().cloned().unwrap_or_default()
+        Common::of(extensions).map(|common| common.stop.clone()).unwrap_or_default()
     }
 
     /// Waits until the server stops.

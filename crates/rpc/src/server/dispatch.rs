@@ -29,13 +29,11 @@ pub(crate) const DISCOVER: &str = "rpc.discover";
 pub(crate) fn registry(context: Context, methods: Vec<Method>, document: Json) -> RpcModule<Context> {
     let mut module = RpcModule::new(context);
     for Method { info, handler, .. } in methods {
-        let registered = module.register_async_method(info.name, move |params, context, extensions| {
+        let registered = module.register_async_method(info.name, move |params, context, mut extensions| {
             let handler = handler.clone();
             async move {
                 let arguments = Arguments::read(info.params, params.as_str())?;
-                let mut context = (*context).clone();
-                context.extensions = extensions;
-                context.call(&handler, arguments).await.map_err(ErrorObjectOwned::from)
+                context.of(extensions.remove()).call(&handler, arguments).await.map_err(ErrorObjectOwned::from)
             }
         });
         debug_assert!(registered.is_ok(), "names are unique");

@@ -6,7 +6,7 @@ use std::{convert::Infallible, net::IpAddr, sync::Arc};
 use axum::{
     body::{Body, Bytes},
     extract::{Request, State},
-    http::{Extensions, HeaderMap, HeaderValue, StatusCode, header},
+    http::{HeaderMap, HeaderValue, StatusCode, header},
     response::{IntoResponse as _, Response},
 };
 use hyper::body::Body as _;
@@ -35,7 +35,7 @@ use crate::{
         self, client,
         rate::{ClientBucket, RateLimiter},
     },
-    methods::{Context, Json, Method, events::subscription::Subscriptions},
+    methods::{Caller, Context, Json, Method, events::subscription::Subscriptions},
     reason::Reason,
     server::{
         body::{self, BodyError},
@@ -107,32 +107,23 @@ impl Endpoint {
         quota: &SendQuota,
         subscriptions: Option<&Subscriptions>,
     ) -> Response {
-        let Some(hidden) = ids::hide(&body) else { return self.pass_on(body, client, quota, subscriptions).await };
-        let (mut parts, answer) = self.pass_on(hidden.into(), client, quota, subscriptions).await.into_parts();
+        let bucket = ClientBucket { limiter: Arc::clone(&self.limiter), client };
+        let caller = Caller { bucket, subscriptions: subscriptions.cloned() };
+        let Some(hidden) = ids::hide(&body) else { return self.pass_on(body, caller, quota).await };
+        let (mut parts, answer) = Box::pin(self.pass_on(hidden.into(), caller, quota)).await.into_parts();
         let answer = axum::body::to_bytes(answer, usize::MAX).await.unwrap_or_default();
         parts.headers.remove(header::CONTENT_LENGTH);
         Response::from_parts(parts, ids::restore(&answer).map_or(answer, Bytes::from).into())
     }
 
-    async fn pass_on(
-        &self,
-        body: Bytes,
-        client: IpAddr,
-        quota: &SendQuota,
-        subscriptions: Option<&Subscriptions>,
-    ) -> Response {
+    async fn pass_on(&self, body: Bytes, caller: Caller, quota: &SendQuota) -> Response {
         if depth::exceeds(&body, limits::DEPTH_MAX) {
             return refuse(StatusCode::BAD_REQUEST, dispatch::too_deep(), None);
         }
-        let mut extensions = Extensions::new();
-        extensions.insert(quota.clone());
-        extensions.insert(ClientBucket { limiter: Arc::clone(&self.limiter), client });
-        if let Some(subscriptions) = subscriptions {
-            extensions.insert(subscriptions.clone());
-        }
+        // A future is as large as its largest branch, and is copied several times; boxes keep a lone record's small.
         let answer = match Submissions::read(&body, &self.table) {
-            Some(submissions) => self.submit(submissions, client, extensions).await,
-            None => self.forward(body.clone(), client, extensions).await,
+            Some(submissions) => self.submit(submissions, caller).await,
+            None => Box::pin(self.forward(body.clone(), caller, quota)).await,
         };
         let mut response = match answer {
             Ok(response) => response,
@@ -146,20 +137,21 @@ impl Endpoint {
         response
     }
 
-    async fn submit(&self, submissions: Submissions<'_>, client: IpAddr, extensions: Extensions) -> Admitted {
-        self.count(client, submissions.count()).map_err(too_many)?;
-        let body = submissions.answer(&self.table, extensions).await.map_err(|_| lost())?;
+    async fn submit(&self, submissions: Submissions<'_>, caller: Caller) -> Admitted {
+        self.count(caller.bucket.client, submissions.count()).map_err(too_many)?;
+        let body = submissions.answer(&self.table, caller).await.map_err(|_| lost())?;
         Ok(ok_response(body).map(Body::new))
     }
 
     /// Hands a body to jsonrpsee, unless it is wrong as a whole, or one too many.
-    async fn forward(&self, body: Bytes, client: IpAddr, extensions: Extensions) -> Admitted {
+    async fn forward(&self, body: Bytes, caller: Caller, quota: &SendQuota) -> Admitted {
         let Calls { number, body } = count(body).map_err(|(fault, id)| refuse(StatusCode::BAD_REQUEST, fault, id))?;
-        self.count(client, number).map_err(too_many)?;
+        self.count(caller.bucket.client, number).map_err(too_many)?;
         let mut request = Request::new(Body::from(body));
         *request.method_mut() = axum::http::Method::POST;
         request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
-        *request.extensions_mut() = extensions;
+        request.extensions_mut().insert(caller);
+        request.extensions_mut().insert(quota.clone());
         Ok(self.service.clone().call(request).await.map_err(|_| lost())?.map(Body::new))
     }
 
@@ -196,24 +188,23 @@ fn lost() -> Response {
 
 /// `POST /rpc`: a call or a batch of calls.
 pub(crate) async fn post(State(endpoint): State<Arc<Endpoint>>, request: Request) -> Response {
-    let (parts, body) = request.into_parts();
-    let answer = match admit(&parts.headers, body).await {
-        Ok(body) => {
-            endpoint.answer(body, client::address(&parts.extensions), &SendQuota::of(&parts.extensions), None).await
-        }
+    let (client, quota) = (client::address(request.extensions()), SendQuota::of(request.extensions()));
+    let takes_gzip = compression::takes_gzip(request.headers());
+    let answer = match admit(request).await {
+        Ok(body) => endpoint.answer(body, client, &quota, None).await,
         Err(refusal) => *refusal,
     };
-    compression::gzip(&parts.headers, answer).await
+    compression::gzip(takes_gzip, answer).await
 }
 
 /// Reads the body of a request that may be read.
-async fn admit(headers: &HeaderMap, body: Body) -> Result<Bytes, Box<Response>> {
-    check_origin(headers)?;
-    if headers.get(header::CONTENT_ENCODING).is_some_and(|encoding| encoding != "identity") {
+async fn admit(request: Request) -> Result<Bytes, Box<Response>> {
+    check_origin(request.headers())?;
+    if request.headers().get(header::CONTENT_ENCODING).is_some_and(|encoding| encoding != "identity") {
         let fault = Fault::new(Reason::ENCODED_BODY, "the body is compressed");
         return Err(Box::new(refuse(StatusCode::UNSUPPORTED_MEDIA_TYPE, fault, None)));
     }
-    body::read(body, limits::BODY_BYTES_MAX).await.map_err(|error| {
+    body::read(request.into_body(), limits::BODY_BYTES_MAX).await.map_err(|error| {
         let reason = match error {
             BodyError::TooLarge(_) => Reason::BODY_TOO_LARGE,
             BodyError::Cut => Reason::PARSE,

@@ -16,6 +16,7 @@ use crate::{
         quota::{Permit, Quota},
     },
     reason::Reason,
+    server::connection::Common,
 };
 
 /// The bytes of answers that are being sent to all clients, and the client of one connection.
@@ -34,7 +35,7 @@ impl SendQuota {
     /// The one of the connection that a request came over.
     pub(crate) fn of(extensions: &Extensions) -> Self {
         let alone = || Self::new(Quota::new(limits::SENDING_BYTES_MAX), client::address(extensions));
-        extensions.get().cloned().unwrap_or_else(alone)
+        Common::of(extensions).map_or_else(alone, |common| common.quota.clone())
     }
 
     /// A permit for so many bytes of an answer, which needs none if it is small.

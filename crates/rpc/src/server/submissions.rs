@@ -3,8 +3,10 @@
 //!
 //! A body with anything else in it, or anything wrong, goes the way of all calls, which says what is wrong.
 
-use axum::http::Extensions;
+use std::sync::LazyLock;
+
 use jsonrpsee::types::{ErrorObjectOwned, TwoPointZero};
+use memchr::memmem::Finder;
 use serde::{Deserialize, Serialize, de::IgnoredAny};
 use serde_json::value::RawValue;
 use tokio::time::Instant;
@@ -12,7 +14,7 @@ use tokio::time::Instant;
 use crate::{
     fault::Fault,
     methods::{
-        Arguments,
+        Arguments, Caller,
         ledger::submission::{self, Answer, SUBMIT},
         params::Given,
     },
@@ -41,6 +43,13 @@ struct Reply<'a> {
     error: Option<&'a ErrorObjectOwned>,
 }
 
+impl Reply<'_> {
+    /// The room that it takes in a body, unless it is an error or its id is long.
+    fn usual_bytes(&self) -> usize {
+        self.result.map_or(0, Answer::bytes).saturating_add(80)
+    }
+}
+
 /// The calls of such a body.
 pub(super) struct Submissions<'a> {
     ids: Vec<&'a RawValue>,
@@ -52,7 +61,8 @@ pub(super) struct Submissions<'a> {
 impl<'a> Submissions<'a> {
     /// Reads a body, if it is one of these.
     pub(super) fn read(body: &'a [u8], table: &Table) -> Option<Self> {
-        memchr::memmem::find(body, SUBMIT.as_bytes())?;
+        static METHOD: LazyLock<Finder<'static>> = LazyLock::new(|| Finder::new(SUBMIT));
+        METHOD.find(body)?;
         let (text, params) = (str::from_utf8(body).ok()?, table.params.get(SUBMIT)?);
         let is_batch = text.trim_ascii_start().starts_with('[');
         if is_batch && table.context.view.is_overloaded() {
@@ -72,10 +82,9 @@ impl<'a> Submissions<'a> {
         self.ids.len()
     }
 
-    /// Carries them out for the client that `extensions` tell of; the body of the answer.
-    pub(super) async fn answer(self, table: &Table, extensions: Extensions) -> serde_json::Result<Vec<u8>> {
-        let (begun, mut context) = (Instant::now(), table.context.clone());
-        context.extensions = extensions;
+    /// Carries them out for `caller`; the body of the answer.
+    pub(super) async fn answer(self, table: &Table, caller: Caller) -> serde_json::Result<Vec<u8>> {
+        let (begun, context) = (Instant::now(), table.context.of(Some(caller)));
         let results = match self.arguments {
             Some(arguments) => submission::submit_all(&context, arguments, dispatch::deadline()).await,
             // One error serves all.
@@ -88,10 +97,12 @@ impl<'a> Submissions<'a> {
             context.view.answered(&Answered { method: SUBMIT, code: error.map(ErrorObjectOwned::code), took });
             Reply { jsonrpc: TwoPointZero, id, result, error }
         }));
+        let mut body = Vec::with_capacity(replies.iter().map(Reply::usual_bytes).sum());
         match replies.as_slice() {
-            [only] if !self.is_batch => serde_json::to_vec(only),
-            all => serde_json::to_vec(all),
+            [only] if !self.is_batch => serde_json::to_writer(&mut body, only)?,
+            all => serde_json::to_writer(&mut body, all)?,
         }
+        Ok(body)
     }
 }
 

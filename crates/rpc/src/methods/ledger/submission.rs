@@ -1,6 +1,6 @@
 //! The methods by which records are sent in, and by which it is asked what became of them.
 
-use std::time::Duration;
+use std::{pin::pin, time::Duration};
 
 use futures_util::future::join_all;
 use plenary_core::{Digest, UnreadRecord, VerifiedRecord};
@@ -14,7 +14,7 @@ use crate::{
     limits,
     methods::{Arguments, Context, Kind, Method, Reply, ledger::record::RecordLine, methods, optional, required},
     reason::Reason,
-    view::{self, View},
+    view::{self, View, Waited},
 };
 
 pub(crate) use answer::Answer;
@@ -98,15 +98,24 @@ fn lost<T>() -> Result<T, Fault> {
 /// Those that are not done by `limit` are given up.
 pub(crate) async fn submit_all(
     context: &Context,
-    mut calls: Vec<Arguments>,
+    calls: Vec<Arguments>,
+    limit: Option<Instant>,
+) -> Vec<Result<Answer, Fault>> {
+    // Pins and boxes keep the future of such a call small, since it is copied several times.
+    if let [call] = calls.as_slice()
+        && let Some(deadline) = deadline(call)
+    {
+        return vec![within(limit, pin!(submit_and_wait(context, calls, deadline))).await];
+    }
+    Box::pin(submit_together(context, calls, limit)).await
+}
+
+async fn submit_together(
+    context: &Context,
+    calls: Vec<Arguments>,
     limit: Option<Instant>,
 ) -> Vec<Result<Answer, Fault>> {
     let deadlines: Vec<_> = calls.iter().map(deadline).collect();
-    if let [Some(deadline)] = deadlines[..]
-        && let Some(call) = calls.pop()
-    {
-        return vec![within(limit, submit_and_wait(context, call, deadline)).await];
-    }
     let (mut sent, mut calls) = (Vec::with_capacity(calls.len()), calls.into_iter());
     while 0 < calls.len() {
         let some: Vec<_> = calls.by_ref().take(limits::RECORDS_AT_ONCE).collect();
@@ -127,10 +136,13 @@ async fn within<T>(limit: Option<Instant>, work: impl Future<Output = Result<T, 
 }
 
 /// Carries out a lone call that waits, whose sender needs to hear of nothing but the end.
-async fn submit_and_wait(context: &Context, call: Arguments, deadline: Instant) -> Result<Answer, Fault> {
-    match look_at_all(context, vec![call]).await?.pop().unwrap_or_else(lost)? {
-        (id, Some(index), _) => settle(context, (id, view::Submission::Final { index }), None).await,
-        (id, None, Some(record)) => conclude(context, (id, context.view.submit_and_wait(record, deadline).await?)),
+async fn submit_and_wait(context: &Context, call: Vec<Arguments>, deadline: Instant) -> Result<Answer, Fault> {
+    match look_at_all(context, call).await?.pop().unwrap_or_else(lost)? {
+        (id, Some(index), _) => Box::pin(settle(context, (id, view::Submission::Final { index }), None)).await,
+        (id, None, Some(record)) => match context.view.submit_and_wait(record.clone(), deadline).await? {
+            Waited::Entered { index, entry } => Answer::of_entry((id, record.raw().heading()), index, &entry),
+            Waited::Known(state) => conclude(context, (id, state)),
+        },
         (_, None, None) => lost(),
     }
 }

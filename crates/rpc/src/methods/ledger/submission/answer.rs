@@ -66,7 +66,11 @@ impl Answer {
     /// The one about the record `id`; only for one that is final is anything read.
     pub(super) fn about(view: &dyn View, id: Digest, state: view::Submission) -> Result<Self, Fault> {
         let (state, refusal) = match state {
-            view::Submission::Final { index } => return Self::of_entry(Hash(id), index, &entry_at(view, index)?),
+            view::Submission::Final { index } => {
+                let entry = entry_at(view, index)?;
+                let heading = Heading::of_line(line_of(&entry)).map_err(|_| unreadable())?;
+                return Self::of_entry((id, &heading), index, &entry);
+            }
             view::Submission::Unknown => (SubmissionState::Unknown, None),
             view::Submission::Pending => (SubmissionState::Pending, None),
             view::Submission::Refused(refusal) => {
@@ -77,9 +81,9 @@ impl Answer {
         to_json(&Submission { id: Hash(id), state, record: None, refusal }).map(Self)
     }
 
-    fn of_entry(id: Hash, index: u64, entry: &[u8]) -> Result<Self, Fault> {
-        let (heading, outcome) =
-            read(entry).ok_or_else(|| Fault::new(Reason::INTERNAL, "the entry of a record cannot be read"))?;
+    /// The one about a record that is final, with its entry.
+    pub(super) fn of_entry((id, heading): (Digest, &Heading), index: u64, entry: &[u8]) -> Result<Self, Fault> {
+        let (id, outcome) = (Hash(id), outcome_of(entry).ok_or_else(unreadable)?);
         let record = Line {
             index: Number(index),
             id,
@@ -90,6 +94,11 @@ impl Answer {
             outcome,
         };
         to_json(&Final { id, state: SubmissionState::Final, record }).map(Self)
+    }
+
+    /// Its length.
+    pub(crate) fn bytes(&self) -> usize {
+        self.0.get().len()
     }
 }
 
@@ -107,7 +116,10 @@ impl JsonSchema for Answer {
     }
 }
 
-fn read(entry: &[u8]) -> Option<(Heading, WrittenOutcome<'_>)> {
-    let RecordEntry { file, outcome } = RecordEntry::split(entry)?;
-    Some((Heading::of_line(line_of(file)).ok()?, serde_json::from_str(str::from_utf8(outcome).ok()?).ok()?))
+fn outcome_of(entry: &[u8]) -> Option<WrittenOutcome<'_>> {
+    serde_json::from_str(str::from_utf8(RecordEntry::split(entry)?.outcome).ok()?).ok()
+}
+
+fn unreadable() -> Fault {
+    Fault::new(Reason::INTERNAL, "the entry of a record cannot be read")
 }
