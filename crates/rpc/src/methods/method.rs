@@ -5,6 +5,7 @@
 
 use std::{future::Future, num::NonZero, pin::Pin, sync::Arc, thread, time::Duration};
 
+use axum::http::Extensions;
 use rustix::time::{ClockId, clock_gettime};
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::Serialize;
@@ -17,7 +18,7 @@ use crate::{
         self,
         rate::{ClientBucket, Rate},
     },
-    methods::{Arguments, Param, events::subscription::Subscriptions, workers::Workers},
+    methods::{Arguments, Param, workers::Workers},
     reason::Reason,
     view::View,
 };
@@ -117,8 +118,8 @@ pub(super) fn to_json<T: Serialize>(answer: &T) -> Result<Json, Fault> {
 pub(crate) struct Caller {
     /// What pays for its work.
     pub(crate) bucket: ClientBucket,
-    /// Those of the websocket that it came over.
-    pub(crate) subscriptions: Option<Subscriptions>,
+    /// What methods keep for the websocket that it came over; empty for any other call, and then without a cost.
+    pub(crate) socket: Extensions,
 }
 
 /// Where calls are carried out: the view, and how many may read it at once.

@@ -6,7 +6,7 @@ use std::{convert::Infallible, net::IpAddr, sync::Arc};
 use axum::{
     body::{Body, Bytes},
     extract::{Request, State},
-    http::{HeaderMap, HeaderValue, StatusCode, header},
+    http::{Extensions, HeaderMap, HeaderValue, StatusCode, header},
     response::{IntoResponse as _, Response},
 };
 use hyper::body::Body as _;
@@ -108,7 +108,10 @@ impl Endpoint {
         subscriptions: Option<&Subscriptions>,
     ) -> Response {
         let bucket = ClientBucket { limiter: Arc::clone(&self.limiter), client };
-        let caller = Caller { bucket, subscriptions: subscriptions.cloned() };
+        let mut caller = Caller { bucket, socket: Extensions::new() };
+        if let Some(subscriptions) = subscriptions {
+            caller.socket.insert(subscriptions.clone());
+        }
         let Some(hidden) = ids::hide(&body) else { return self.pass_on(body, caller, quota).await };
         let (mut parts, answer) = Box::pin(self.pass_on(hidden.into(), caller, quota)).await.into_parts();
         let answer = axum::body::to_bytes(answer, usize::MAX).await.unwrap_or_default();

@@ -93,7 +93,7 @@ fn unsubscribe(context: Context, arguments: Arguments) -> Reply<Subscription> {
 
 fn of_socket(context: &Context) -> Result<Subscriptions, Fault> {
     let absent = || Fault::new(Reason::NEEDS_WEBSOCKET, "a call that is answered once cannot be told more later");
-    context.caller.as_ref().and_then(|caller| caller.subscriptions.clone()).ok_or_else(absent)
+    context.caller.as_ref().and_then(|caller| caller.socket.get().cloned()).ok_or_else(absent)
 }
 
 /// The subscriptions of one websocket.
