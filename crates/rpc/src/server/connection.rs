@@ -19,7 +19,10 @@ use tokio::{
 };
 
 use crate::{
-    limits::{self, quota::Permit},
+    limits::{
+        self, client,
+        quota::{Permit, Quota},
+    },
     server::{idle::IdleClock, send_quota::SendQuota},
 };
 
@@ -118,8 +121,14 @@ pub(crate) struct Common {
 
 impl Common {
     /// That of the connection that a request came over; none if no server has brought it.
-    pub(crate) fn of(extensions: &Extensions) -> Option<&Self> {
+    fn of(extensions: &Extensions) -> Option<&Self> {
         extensions.get::<Arc<Self>>().map(Arc::as_ref)
+    }
+
+    /// The quota of the connection that a request came over.
+    pub(crate) fn quota(extensions: &Extensions) -> SendQuota {
+        let alone = || SendQuota::new(Quota::new(limits::SENDING_BYTES_MAX), client::address(extensions));
+        Self::of(extensions).map_or_else(alone, |common| common.quota.clone())
     }
 }
 
@@ -150,7 +159,6 @@ mod tests {
     use tokio::{io::AsyncReadExt as _, net::TcpListener};
 
     use super::*;
-    use crate::limits::quota::Quota;
 
     #[tokio::test]
     async fn a_client_that_does_not_read_is_idle() {

@@ -39,7 +39,9 @@ use crate::{
     reason::Reason,
     server::{
         body::{self, BodyError},
-        compression, depth,
+        compression,
+        connection::Common,
+        depth,
         dispatch::{self, CallService, Table},
         host, ids,
         response::{harden, refuse},
@@ -191,7 +193,7 @@ fn lost() -> Response {
 
 /// `POST /rpc`: a call or a batch of calls.
 pub(crate) async fn post(State(endpoint): State<Arc<Endpoint>>, request: Request) -> Response {
-    let (client, quota) = (client::address(request.extensions()), SendQuota::of(request.extensions()));
+    let (client, quota) = (client::address(request.extensions()), Common::quota(request.extensions()));
     let takes_gzip = compression::takes_gzip(request.headers());
     let answer = match admit(request).await {
         Ok(body) => endpoint.answer(body, client, &quota, None).await,

@@ -4,7 +4,6 @@ use std::{net::IpAddr, sync::Arc};
 
 use axum::{
     body::{Body, Bytes, HttpBody as _},
-    http::Extensions,
     response::Response,
 };
 use http_body_util::BodyExt as _;
@@ -16,7 +15,6 @@ use crate::{
         quota::{Permit, Quota},
     },
     reason::Reason,
-    server::connection::Common,
 };
 
 /// The bytes of answers that are being sent to all clients, and the client of one connection.
@@ -30,12 +28,6 @@ impl SendQuota {
     /// The share that `client` has in what is being sent.
     pub(crate) const fn new(sending: Quota<IpAddr>, client: IpAddr) -> Self {
         Self { sending, client }
-    }
-
-    /// The one of the connection that a request came over.
-    pub(crate) fn of(extensions: &Extensions) -> Self {
-        let alone = || Self::new(Quota::new(limits::SENDING_BYTES_MAX), client::address(extensions));
-        Common::of(extensions).map_or_else(alone, |common| common.quota.clone())
     }
 
     /// A permit for so many bytes of an answer, which needs none if it is small.

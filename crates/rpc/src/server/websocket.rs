@@ -25,7 +25,7 @@ use crate::{
     limits::{self, client},
     methods::events::subscription::Subscriptions,
     server::{
-        connection::Stop,
+        connection::{Common, Stop},
         endpoint::{self, Endpoint},
         response,
         send_quota::SendQuota,
@@ -57,7 +57,7 @@ fn answer(
     extensions: &Extensions,
     permit: OwnedSemaphorePermit,
 ) -> Response {
-    let (client, stop, quota) = (client::address(extensions), Stop::of(extensions), SendQuota::of(extensions));
+    let (client, stop, quota) = (client::address(extensions), Stop::of(extensions), Common::quota(extensions));
     upgrade.max_message_size(limits::BODY_BYTES_MAX).max_frame_size(limits::BODY_BYTES_MAX).on_upgrade(
         move |mut socket| async move {
             let _permit = permit;
