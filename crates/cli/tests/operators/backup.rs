@@ -60,6 +60,9 @@ fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
         line.with_home(home).replace("$URL", &url).replace("$NAME", "operator-a").replacen("plenary ", "", 1)
     };
 
+    // A block is final without this node, which may get it a little later.
+    let status = format!("status --home {}", home.display());
+    machine.until(&status, "final up to block 2");
     machine.must(&typed("node"));
     let verified = machine.must(&typed("node")).said();
     assert!(verified.contains("VERIFIED") && verified.contains("block      2"), "{verified}");
@@ -68,6 +71,7 @@ fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
 
     // The node is lost after more was recorded, and what is restored takes its place.
     machine.register("three", "");
+    machine.until(&status, "final up to block 3");
     machine.must("testnet stop operator-a");
     machine.must("backup create stopped --home node");
     assert!(machine.must("backup verify stopped").said().contains("block      3"));
@@ -83,7 +87,6 @@ fn a_restored_node_follows_with_keys_that_have_signed_nothing() {
     fs::rename(&home, machine.path("lost")).unwrap();
     fs::rename(machine.path("restored"), &home).unwrap();
     machine.must("testnet start operator-a");
-    let status = format!("status --home {}", home.display());
     machine.until(&status, "final up to block 4");
     machine.register("five", "");
     machine.until(&status, "final up to block 5");
