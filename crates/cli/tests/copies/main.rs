@@ -98,9 +98,7 @@ async fn submit(network: &Network, group: &str, signer: (&str, &str), record_typ
 
 /// Sends a document to a node, once that has come to the records which the first one has taken.
 async fn put(network: &Network, node: &str, text: &[u8]) -> Result<(), ClientError> {
-    let taken = network.client(FIRST).head().await.unwrap().height;
-    let has_come = async || network.client(node).head().await.is_ok_and(|head| taken <= head.height);
-    network.until(&format!("{node} has come to block {}", taken.0), has_come).await;
+    network.until_level(node, FIRST).await;
     let digest = Digest::of(text);
     let path = network.path().join(digest.to_hex());
     fs::write(&path, text).unwrap();

@@ -63,10 +63,8 @@ async fn put_clock_forward(network: &Network) {
     for name in ["sem.faketime_sem", "faketime_shm"] {
         drop(fs::remove_file(format!("/dev/shm/{name}_{}", network.pid(AHEAD))));
     }
-    let head = network.client(FIRST).head().await.unwrap().height;
     for node in [AHEAD, LAST] {
-        let is_level = async || network.client(node).head().await.unwrap().height == head;
-        network.until(&format!("{node} has the last block"), is_level).await;
+        network.until_level(node, FIRST).await;
     }
 }
 
@@ -76,8 +74,11 @@ async fn a_member_is_told_of_that_clock_and_of_no_rule() {
     let network = Network::start().await;
     put_clock_forward(&network).await;
     let file = Author::unknown(&network, "nobody").registers("refused");
-    let said = network.client(AHEAD).submit(&file, Duration::ZERO).await.unwrap_err().to_string();
-    assert!(said.contains("its clock is wrong"), "{said}");
+    // Who waits for the record's end takes another way through the node.
+    for wait in [Duration::ZERO, PATIENCE] {
+        let said = network.client(AHEAD).submit(&file, wait).await.unwrap_err().to_string();
+        assert!(said.contains("its clock is wrong"), "{wait:?}: {said}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

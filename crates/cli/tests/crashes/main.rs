@@ -68,6 +68,11 @@ async fn height(client: &Client) -> u64 {
     client.head().await.unwrap().height.0
 }
 
+/// Waits for a node's own blocks: the others go on without it, and may be far ahead.
+async fn until_height(client: &Client, wanted: u64) {
+    until(&format!("block {wanted}"), async || (wanted <= height(client).await).then_some(())).await;
+}
+
 /// Waits until all running nodes have one head, and a checkpoint of it.
 async fn settled(network: &Network) -> LedgerHead {
     let clients: Vec<Client> = network.nodes.iter().map(network::Node::client).collect();
@@ -103,7 +108,12 @@ fn three_go_on_and_two_wait() {
         until("the second loss is noticed", async || (client.status().await.ok()?.reachable.0 == 2).then_some(()))
             .await;
         load.stop().await;
-        let stopped = height(&client).await;
+        // The last vote of the one that was killed may have reached only the other.
+        let is_level = async || {
+            let own = height(&client).await;
+            (own == height(&network.nodes[1].client()).await).then_some(own)
+        };
+        let stopped = until("the two have one head", is_level).await;
         load.go_on();
         sleep(Duration::from_secs(2)).await;
         load.stop().await;
@@ -269,10 +279,9 @@ fn a_node_that_cannot_sign_yet_fetches_blocks_with_few_syncs() {
         let (shim, client) = (Shim::compile(network.folder(), None), network.nodes[0].client());
         let disks = [1, 2].map(|number| network.folder().join(format!("disk-{number}")));
         // Its journal tells of the first half of the blocks, so it can sign during the second.
-        until("many blocks", async || (BLOCKS <= height(&client).await).then_some(())).await;
+        until_height(&network.nodes[3].client(), BLOCKS).await;
         network.nodes[3].kill();
-        let killed = height(&client).await;
-        until("more blocks", async || (killed + BLOCKS <= height(&client).await).then_some(())).await;
+        until_height(&client, height(&client).await + BLOCKS).await;
         load.stop().await;
         let mut last = 0;
         for other in &network.nodes[..3] {
@@ -303,6 +312,7 @@ fn a_journal_is_not_written_on_top_of_blocks_that_a_power_cut_can_take() {
         let (mut network, mut load) = Load::on_network().await;
         let (shim, disk) = (Shim::compile(network.folder(), None), network.folder().join("disk"));
         load.more(20).await;
+        until_height(&network.nodes[3].client(), 2).await;
         // A head is in the journal before the next block is stored.
         let noted = height(&network.nodes[3].client()).await - 1;
         network.nodes[3].kill();

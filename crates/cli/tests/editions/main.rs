@@ -178,7 +178,7 @@ async fn a_node_that_lacks_an_edition_stops_and_says_what_to_install() {
     // Up to the last moment it takes part; then the others go on without it.
     let before = register(&network, "2017-05-04T23:00:00Z", "org-a").await;
     let last = network.client(NEWER).head().await.unwrap().height;
-    network.until("it follows", async || network.client(OLDER).head().await.unwrap().height == last).await;
+    network.until_level(OLDER, NEWER).await;
     let after = register(&network, "2017-05-05T00:00:00Z", "org-b").await;
     register(&network, "2017-05-06T00:00:00Z", "org-c").await;
     network.until("the older node stops", async || said(OLDER).await.is_some_and(|(holds, _)| !holds)).await;

@@ -176,6 +176,7 @@ async fn a_member_cannot_fill_a_node_with_documents() {
     group.play(|_| true, |record| record.record_type == "meeting.open").await;
     let (code, said) = group.put("contribution-02.txt", NODE);
     assert!(code != Some(0) && said.contains("use up their share of the room"), "{code:?} {said}");
+    group.network.until_level("operator-a", NODE).await;
     for (document, node) in [("circular-33.txt", NODE), ("contribution-02.txt", "operator-a")] {
         let (code, said) = group.put(document, node);
         assert_eq!(code, Some(0), "{document} at {node}: {said}");

@@ -176,8 +176,7 @@ async fn a_home_that_was_copied_back_contradicts_nothing() {
     network.run_telling(NODE, "info,plenary_node::checkpoints=debug");
 
     submit("operator-a", "after").await;
-    let head = network.client("operator-a").head().await.unwrap();
-    network.until("the node follows", async || client.head().await.is_ok_and(|own| own.height >= head.height)).await;
+    network.until_level(NODE, "operator-a").await;
     // It takes part again only if none of the blocks that it had forgotten was decided with its vote.
     let takes_part_or_says_why = async || {
         let Ok(health) = client.health().await else { return false };

@@ -158,6 +158,13 @@ impl Network {
         self.until(&format!("{name} reaches all others"), reaches_all).await;
     }
 
+    /// Waits until a node has the blocks that `other` has now: they are final without it, and it may get them later.
+    pub(crate) async fn until_level(&self, name: &str, other: &str) {
+        let (client, wanted) = (self.client(name), self.client(other).head().await.unwrap().height);
+        let has_come = async || client.head().await.is_ok_and(|head| wanted <= head.height);
+        self.until(&format!("{name} has come to block {}", wanted.0), has_come).await;
+    }
+
     /// Waits until `so` is true, while all nodes run.
     pub(crate) async fn until(&self, what: &str, so: impl AsyncFn() -> bool) {
         let waiting = async {

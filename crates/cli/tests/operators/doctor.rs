@@ -74,6 +74,8 @@ fn each_failure_is_named_with_its_remedy() {
     for id in ["one", "two", "three"] {
         machine.register(id, "");
     }
+    // Later checks count on its having all three.
+    machine.until(&format!("status --home {}", machine.node(PATIENT).display()), "final up to block 3");
     machine.says("", 0, &["ok    settings", "ok    keys", "ok    genesis", "ok    disk", "ok    clock"]);
     check_others(&machine);
     check_clock(&machine);

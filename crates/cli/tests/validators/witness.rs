@@ -90,7 +90,7 @@ fn a_demanded_witness_outlives_its_validators_and_stops_no_block() {
     ledger.kill("observer");
     let height = ledger.height("operator-a");
     change_without_witness(&ledger);
-    assert_eq!(ledger.epoch("university-c"), 2);
+    ledger.until("the change at another node", |ledger| ledger.epoch("university-c") == 2);
     assert!(height + 5 <= ledger.height("operator-a"));
     let status = ledger.must(&format!("status --ready --node {url}")).data;
     assert!(status.contains("0 of 1 witnesses cosign") && status.contains("receipts wait for them"), "{status}");
