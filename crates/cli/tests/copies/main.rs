@@ -12,6 +12,7 @@
 #[path = "../hostile/author.rs"]
 mod author;
 mod backlog;
+mod lagging;
 mod liar;
 mod missing;
 #[path = "../hostile/network.rs"]

@@ -3,12 +3,16 @@
 use std::time::Duration;
 
 use plenary_cli::commands::testnet::network::VALIDATORS;
-use plenary_core::record::id_of;
+use plenary_core::{Moment, record::id_of};
 use plenary_net::{Config, Event, Events, Handle, Identity, Network as Net, Peer, PeerName, Topic};
 use plenary_rpc::answer::SubmissionState;
+use serde_json::Value;
 use tokio::time::timeout;
 
-use crate::network::{Network, PATIENCE};
+use crate::{
+    author::now,
+    network::{Network, PATIENCE},
+};
 
 /// The validator whose keys it has.
 pub(crate) const NAME: &str = "university-c";
@@ -44,6 +48,28 @@ pub(crate) async fn next_over_link(events: &mut Events) -> (Topic, PeerName, Vec
             && id.is_direct()
         {
             return (topic, author, bytes);
+        }
+    }
+}
+
+/// Waits until `node`, whose clock is so far ahead, has tried the records that wait there now.
+pub(crate) async fn until_tried(events: &mut Events, node: PeerName, ahead_ms: u64) {
+    // It does so before each regular heartbeat; one more may greet this seat.
+    for _ in 0..2 {
+        let heard = until_heartbeat_after(events, node, now().plus_ms(ahead_ms));
+        timeout(PATIENCE, heard).await.expect("no heartbeat comes");
+    }
+}
+
+/// Waits for a heartbeat that `node` has sent after its clock said `moment`.
+async fn until_heartbeat_after(events: &mut Events, node: PeerName, moment: Moment) {
+    loop {
+        if let Event::Stated { peer, bytes } = events.next().await.unwrap()
+            && peer == node
+            && let Some(clock) = serde_json::from_slice::<Value>(&bytes).unwrap()["heartbeat"]["clock"].as_str()
+            && moment < Moment::parse(clock).unwrap()
+        {
+            return;
         }
     }
 }

@@ -3,10 +3,9 @@
 use std::{fs, time::Duration};
 
 use plenary_consensus::{Message, wire};
-use plenary_core::{Moment, Record, record::id_of};
-use plenary_net::{Event, Events, PeerName, Topic};
+use plenary_core::{Record, record::id_of};
+use plenary_net::{Events, PeerName, Topic};
 use plenary_rpc::answer::SubmissionState;
-use serde_json::Value;
 use tokio::time::timeout;
 
 use crate::{
@@ -28,19 +27,6 @@ async fn until_vote(events: &mut Events, node: PeerName) {
         if let (Topic::Agreement, author, bytes) = next_over_link(events).await
             && author == node
             && matches!(wire::decode(&bytes), Ok(Message::Vote(_)))
-        {
-            return;
-        }
-    }
-}
-
-/// Waits for a heartbeat that `node` has sent after its clock said `moment`.
-async fn until_heartbeat_after(events: &mut Events, node: PeerName, moment: Moment) {
-    loop {
-        if let Event::Stated { peer, bytes } = events.next().await.unwrap()
-            && peer == node
-            && let Some(clock) = serde_json::from_slice::<Value>(&bytes).unwrap()["heartbeat"]["clock"].as_str()
-            && moment < Moment::parse(clock).unwrap()
         {
             return;
         }
@@ -102,11 +88,7 @@ async fn what_has_expired_by_that_clock_alone_waits_on() {
 
     // It votes once it has had its turn to propose.
     timeout(PATIENCE, until_vote(&mut events, name)).await.expect("no vote comes");
-    // A node tries its waiting records before each regular heartbeat; one more may greet this seat.
-    for _ in 0..2 {
-        let heard = until_heartbeat_after(&mut events, name, now().plus_ms(AHEAD_MS));
-        timeout(PATIENCE, heard).await.expect("no heartbeat comes");
-    }
+    seat::until_tried(&mut events, name, AHEAD_MS).await;
     assert_eq!(client.status().await.unwrap().waiting.0, 1, "{}", network.logs());
     // A reminder would bring back what was dropped, but not undo a refusal.
     let asked = client.submission(id_of(files[0].as_bytes()), Duration::ZERO).await.unwrap();

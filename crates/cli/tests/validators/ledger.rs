@@ -18,7 +18,7 @@ use tokio::time::Instant;
 use crate::typed::Done;
 
 /// How long it is asked for what must come; a number of tries would be over at once where a folder is all that is read.
-const PATIENCE: Duration = Duration::from_secs(90);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(90);
 
 pub(crate) const FOUNDERS: [&str; 4] = ["secretariat", "operator-a", "regulator-b", "university-c"];
 
@@ -29,6 +29,12 @@ pub(crate) struct Ledger {
     registered: u32,
     /// The nouns and verbs that were typed.
     pub(crate) typed: RefCell<BTreeSet<String>>,
+}
+
+/// The file of a record that a command has written for further signers.
+pub(crate) fn written(done: &Done) -> &str {
+    let written = done.data.lines().find_map(|line| line.strip_prefix("written    "));
+    written.unwrap_or_else(|| panic!("{}", done.said()))
 }
 
 impl Drop for Ledger {
@@ -193,8 +199,7 @@ impl Ledger {
 
     /// Signs a record of several signers one after the other; the last one sends it.
     pub(crate) fn pass_on(&self, done: &Done, keys: &[&str], url: &str) {
-        let written = done.data.lines().find_map(|line| line.strip_prefix("written    "));
-        let written = written.unwrap_or_else(|| panic!("{}", done.said())).to_owned();
+        let written = written(done);
         for key in keys {
             self.must(&format!("record sign {written} --key key-{key} --node {url}"));
         }

@@ -15,6 +15,7 @@ use crate::ledger::{FOUNDERS, Ledger};
 
 mod dossiers;
 mod ledger;
+mod observer;
 mod power;
 #[path = "../typed/mod.rs"]
 mod typed;
