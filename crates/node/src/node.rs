@@ -1,9 +1,9 @@
 //! The loop: the next event, the replica's reaction, and its effects in order.
 //!
 //! One thread owns the replica, the journal and the waiting records, and is
-//! the only one that writes to the store. Everything that can move it is in
-//! `Event`. What it keeps in mind is in the parts of `Node`, each of which alone
-//! changes its own state.
+//! the only one that writes blocks and checkpoints. Everything that can move it
+//! is in `Event`. What it keeps in mind is in the parts of `Node`, each of which
+//! alone changes its own state.
 
 mod admission;
 mod answers;

@@ -87,7 +87,7 @@ pub(crate) fn database() -> Options {
     options.set_wal_recovery_mode(DBRecoveryMode::PointInTime);
     options.set_allow_mmap_reads(false);
     options.set_allow_mmap_writes(false);
-    // One thread writes, and its keys come in order: each is then put in from the place of the one before.
+    // One thread writes at a time, and its keys come in order: each is then put in from the place of the one before.
     options.set_allow_concurrent_memtable_write(false);
     options.set_db_write_buffer_size(WRITE_BUFFERS_BYTES);
     options.set_max_total_wal_size(WAL_BYTES_MAX);
