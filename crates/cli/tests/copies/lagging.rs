@@ -53,4 +53,6 @@ async fn what_needs_a_block_that_is_not_there_yet_waits_on() {
     network.until("the correction waits there", waits).await;
     seat::until_tried(&mut events, name, 0).await;
     assert_eq!(client.status().await.unwrap().waiting.0, 1, "{}", network.logs());
+    // Nothing else is wrong with it: a node that has the blocks takes it.
+    seat::give(&network, FIRST, &correction).await;
 }

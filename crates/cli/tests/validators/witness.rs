@@ -6,7 +6,7 @@ use plenary_tests::{documents, ports};
 
 use crate::{
     COMMANDS,
-    ledger::{FOUNDERS, Ledger},
+    ledger::{FOUNDERS, Ledger, written},
     typed::Done,
 };
 
@@ -31,12 +31,6 @@ fn without_receipt(ledger: &Ledger, line: &str) -> Done {
     done
 }
 
-/// The file that a command has written for the next signer.
-fn written(done: &Done) -> String {
-    let written = done.data.lines().find_map(|line| line.strip_prefix("written    "));
-    written.unwrap_or_else(|| panic!("{}", done.said())).to_owned()
-}
-
 /// The validators publish new keys, and a quorum of their operators puts them in office, while the witness is away.
 fn change_without_witness(ledger: &Ledger) {
     let url = ledger.url("operator-a");
@@ -50,7 +44,8 @@ fn change_without_witness(ledger: &Ledger) {
     assert!(said.contains("every witness is needed"), "{said}");
     let with: String = DRAFTERS[1..].iter().map(|signer| format!(" --with operator={signer}")).collect();
     let line = format!("record make validators.change change.toml --key key-operator-a --as operator{with}");
-    let record = written(&ledger.must(&format!("{line} --node {url}")));
+    let drafted = ledger.must(&format!("{line} --node {url}"));
+    let record = written(&drafted);
     for signer in &DRAFTERS[1..] {
         ledger.must(&format!("record sign {record} --key key-{signer} --node {url}"));
     }
