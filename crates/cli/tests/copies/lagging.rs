@@ -1,7 +1,6 @@
 //! Records at a node that lacks blocks.
 
 use plenary_core::record::id_of;
-use plenary_net::Topic;
 use plenary_rpc::answer::SubmissionState;
 use serde_json::json;
 
@@ -10,7 +9,7 @@ use crate::{
     author::Author,
     named,
     network::{Network, PATIENCE},
-    reminders::message_of,
+    reminders::{LACKING, message_of, note, until_answered_by},
     seat,
 };
 
@@ -44,15 +43,12 @@ async fn what_needs_a_block_that_is_not_there_yet_waits_on() {
     });
     let correction = [author.file(&author.record_of("record.correct", body))];
 
-    let (client, name) = (network.client(LAGGING), seat::peer_name(&network, LAGGING));
-    let (net, mut events) = seat::take(&network);
-    let waits = async || {
-        net.send(Some(name), Topic::Records, message_of(&correction)).unwrap();
-        client.status().await.unwrap().waiting.0 == 1
-    };
-    network.until("the correction waits there", waits).await;
-    seat::until_tried(&mut events, name, 0).await;
-    assert_eq!(client.status().await.unwrap().waiting.0, 1, "{}", network.logs());
+    let (message, question) = (message_of(&correction), note(LACKING, &vec![id_of(correction[0].as_bytes())]));
+    // It is asked for by its id, since the registrations may have come there late, and wait too.
+    let (mut seat, is_it) = (seat::take(&network), |bytes: &[u8]| bytes == message);
+    until_answered_by(&network, (&mut seat, LAGGING), &[&message, &question], is_it).await;
+    seat::until_tried(&mut seat.1, seat::peer_name(&network, LAGGING), 0).await;
+    until_answered_by(&network, (&mut seat, LAGGING), &[&question], is_it).await;
     // Nothing else is wrong with it: a node that has the blocks takes it.
     seat::give(&network, FIRST, &correction).await;
 }

@@ -72,10 +72,21 @@ pub(crate) async fn until_answered(
     note: &[u8],
     is_answer: impl Fn(&[u8]) -> bool,
 ) {
-    let (net, events) = seat;
+    until_answered_by(network, (seat, FIRST), &[note], is_answer).await;
+}
+
+/// The same for any node, and several messages.
+pub(crate) async fn until_answered_by(
+    network: &Network,
+    ((net, events), node): (&mut (Handle, Events), &str),
+    messages: &[&[u8]],
+    is_answer: impl Fn(&[u8]) -> bool,
+) {
     let answered = async {
         loop {
-            net.send(Some(seat::peer_name(network, FIRST)), Topic::Records, note.to_vec()).unwrap();
+            for message in messages {
+                net.send(Some(seat::peer_name(network, node)), Topic::Records, message.to_vec()).unwrap();
+            }
             let again = Instant::now() + AGAIN_AFTER;
             while let Ok((_, _, bytes)) = timeout_at(again, next_over_link(events)).await {
                 if is_answer(&bytes) {
