@@ -1,10 +1,6 @@
 //! The keys of validators and nodes; those of members are OpenSSH keys (`signature`).
 
-use std::{
-    collections::BTreeMap,
-    fmt,
-    sync::{Mutex, PoisonError},
-};
+use std::{collections::BTreeMap, fmt, sync::RwLock};
 
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 use serde::{Deserialize, Serialize};
@@ -48,26 +44,26 @@ impl fmt::Debug for ValidatorKey {
 
 /// The points of sound keys that were read lately: to find one takes a tenth of a verification.
 ///
-/// What is in here changes no result.
-static POINTS: Mutex<BTreeMap<[u128; 2], VerifyingKey>> = Mutex::new(BTreeMap::new());
+/// What is in here changes no result. So nobody waits for it: the thread that has it may have lost its core.
+static POINTS: RwLock<BTreeMap<[u128; 2], VerifyingKey>> = RwLock::new(BTreeMap::new());
 
 /// The most of them, some three megabytes.
 const POINTS_MAX: usize = 8_192;
 
 /// Reads a public key that is canonical and not of small order.
 pub fn sound_key(bytes: &[u8; 32]) -> Option<VerifyingKey> {
-    let points = || POINTS.lock().unwrap_or_else(PoisonError::into_inner);
     // As numbers they are compared without a call.
     let halves = [bytes.first_chunk()?, bytes.last_chunk()?].map(|half| u128::from_le_bytes(*half));
-    if let Some(known) = points().get(&halves) {
-        return Some(*known);
+    if let Some(known) = POINTS.try_read().ok().and_then(|points| points.get(&halves).copied()) {
+        return Some(known);
     }
     let key = VerifyingKey::from_bytes(bytes).ok().filter(|key| is_canonical(bytes) && !key.is_weak())?;
-    let mut points = points();
-    if POINTS_MAX <= points.len() {
-        points.clear();
+    if let Ok(mut points) = POINTS.try_write() {
+        if POINTS_MAX <= points.len() {
+            points.clear();
+        }
+        points.insert(halves, key);
     }
-    points.insert(halves, key);
     Some(key)
 }
 
@@ -99,6 +95,19 @@ pub fn sign(secret: &SigningKey, message: &[u8]) -> [u8; 64] {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn keys_are_judged_alike_while_somebody_else_has_the_points() {
+        let (sound, weak) = (SigningKey::from_bytes(&[8; 32]).verifying_key(), [0; 32]);
+        let judged = || (sound_key(sound.as_bytes()), sound_key(&weak));
+        let writing = POINTS.write().unwrap();
+        assert_eq!(judged(), (Some(sound), None));
+        drop(writing);
+        let reading = POINTS.read().unwrap();
+        assert_eq!(judged(), (Some(sound), None));
+        drop(reading);
+        assert_eq!([judged(), judged()], [(Some(sound), None); 2]);
+    }
 
     #[test]
     fn a_key_has_one_encoding() {
