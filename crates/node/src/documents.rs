@@ -5,6 +5,7 @@ pub(crate) mod download;
 pub(crate) mod erasure;
 pub(crate) mod exchange;
 mod fresh;
+mod index_writer;
 mod lacking;
 pub(crate) mod maintenance;
 pub(crate) mod mentions;
@@ -36,10 +37,11 @@ use plenary_rpc::{
 use plenary_shelf::Shelf;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
-use self::{erasure::Erasure, fresh::Fresh, mentions::Reading, quota::QuotaUsage};
+use self::{erasure::Erasure, fresh::Fresh, index_writer::IndexWriter, mentions::Reading, quota::QuotaUsage};
 use crate::{
     clock,
     config::DocumentsConfig,
+    error::NodeError,
     shared::{Shared, awaited::Awaited},
 };
 
@@ -85,40 +87,45 @@ pub(crate) struct Documents {
     quota_per_owner: u64,
     memory: Mutex<Memory>,
     /// Held while the log is read, so that each entry is read once.
-    reading: Mutex<()>,
+    index: Mutex<IndexWriter>,
 }
 
 impl Documents {
-    /// The documents on `shelf`, for the node's settings.
-    pub(crate) fn new(shared: Arc<Shared>, shelf: Shelf, pending: PendingRecords, config: &DocumentsConfig) -> Self {
-        Self {
+    /// The documents on `shelf`, for the node's settings. The caller must have the priority of the loop.
+    pub(crate) fn start(
+        shared: Arc<Shared>,
+        shelf: Shelf,
+        pending: PendingRecords,
+        config: &DocumentsConfig,
+    ) -> Result<Self, NodeError> {
+        Ok(Self {
             shared,
             shelf: Arc::new(shelf),
             pending: Arc::new(pending),
             default_readers: config.readers,
             quota_per_owner: config.share(),
             memory: Mutex::default(),
-            reading: Mutex::new(()),
-        }
+            index: Mutex::new(IndexWriter::start()?),
+        })
     }
 
     /// Reads what the log says of documents since it was last read; whether all of it is read now.
     pub(crate) fn read_on(&self) -> Result<bool, StoreError> {
-        let reading = self.reading.lock().unwrap_or_else(PoisonError::into_inner);
-        let Reading { found, is_whole } = mentions::read_on(&self.shared.store)?;
-        drop(reading);
+        let index = self.index.lock().unwrap_or_else(PoisonError::into_inner);
+        let Some(reading) = Reading::next(&self.shared.store)?.map(Arc::new) else { return Ok(true) };
+        index.keep(&self.shared, &reading)?;
+        drop(index);
         let mut memory = self.memory();
-        for mention in found {
-            self.shared.awaited().remove(&mention.digest);
-            memory.fresh.add(&mention, self.shelf.may_hold(&mention.digest));
+        for mention in &reading.found {
+            memory.fresh.add(mention, self.shelf.may_hold(&mention.digest));
         }
-        Ok(is_whole)
+        Ok(reading.is_whole)
     }
 
     /// What the ledger and the network say of a document.
     pub(crate) fn describe(&self, digest: &Digest) -> Result<DocumentView, StoreError> {
         self.read_on()?;
-        let view = self.shared.store.view()?;
+        let (awaited, view) = self.awaited_and_view(digest)?;
         let mentions = view.mentions(digest, MENTIONS_MAX)?;
         let named_by = owner_of(&view, &mentions)?;
         let is_erased = Erasure::find(&view, &mentions)?.is_some();
@@ -126,7 +133,7 @@ impl Documents {
         let named = mentions.iter().filter(|mention| mention.fate != Fate::Erased).map(|mention| mention.index);
         let now = clock::now();
         let mut memory = self.memory();
-        let (awaited, owner) = self.shared.awaited().get(digest, now).map(|it| (it.bytes, it.owner.clone())).unzip();
+        let (awaited, owner) = awaited.map(|it| (it.bytes, it.owner)).unzip();
         let waits_for = owner.flatten().zip(awaited);
         let is_beyond = |(owner, bytes): (Name, u64)| !memory.usage.has_room(&owner, bytes, self.quota_per_owner);
         let is_beyond_share = named_by.or(waits_for).is_some_and(is_beyond);
@@ -170,9 +177,18 @@ impl Documents {
         self.shared.store.view()?.naming(digest, from, limit)
     }
 
-    /// Whether a record that names the document waits for its block: then it must not be forgotten.
-    pub(crate) fn is_awaited(&self, digest: &Digest) -> bool {
-        self.shared.awaited().get(digest, clock::now()).is_some()
+    /// Whether a record names the document, be it one that waits for its block: then it must not be forgotten.
+    pub(crate) fn is_named(&self, digest: &Digest) -> Result<bool, StoreError> {
+        let (awaited, view) = self.awaited_and_view(digest)?;
+        Ok(awaited.is_some() || !view.mentions(digest, 1)?.is_empty())
+    }
+
+    /// What a waiting record says of a document, and the ledger after that.
+    ///
+    /// A document is awaited until the index has it. In the other order, one that moves meanwhile is found in neither.
+    fn awaited_and_view(&self, digest: &Digest) -> Result<(Option<Awaited>, View<'_>), StoreError> {
+        let awaited = self.shared.awaited().get(digest, clock::now()).cloned();
+        Ok((awaited, self.shared.store.view()?))
     }
 
     /// Whether an owner's quota has room for so many more bytes.
@@ -253,4 +269,46 @@ fn owner_of(view: &View<'_>, mentions: &[Mention]) -> Result<Option<(Name, u64)>
         .transpose()?
         .flatten();
     Ok(owner.map(|owner| (owner, bytes)))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{
+        sync::atomic::{AtomicU64, Ordering},
+        thread,
+    };
+
+    use super::*;
+    use crate::testing::node;
+
+    #[test]
+    fn a_document_is_never_unknown_between_its_waiting_record_and_the_index() {
+        let (home, moving) = (tempfile::tempdir().unwrap(), AtomicU64::new(0));
+        let (documents, digest) = (node(home.path()).documents, |number: u64| Digest::of(&number.to_be_bytes()));
+        let (shared, awaited) = (&documents.shared, Awaited { bytes: 1, lapses: Moment::LAST, owner: None });
+        assert!(documents.read_on().unwrap() && !documents.is_named(&digest(0)).unwrap());
+        let expect = |number| shared.awaited().add(digest(number), awaited.clone(), clock::now());
+        let index = |number| {
+            let (digest, fate) = (digest(number), Fate::Named { bytes: 1 });
+            let mention = Mention { digest, may_name_people: false, index: 0, fate };
+            shared.store.put_mentions(shared.store.head().log.size, &[mention]).unwrap();
+            shared.awaited().remove(&digest);
+        };
+        expect(0);
+        thread::scope(|scope| {
+            let mover = scope.spawn(|| {
+                for number in 0..20_000 {
+                    expect(number + 1);
+                    index(number);
+                    moving.store(number + 1, Ordering::SeqCst);
+                }
+            });
+            while !mover.is_finished() {
+                let known = documents.describe(&digest(moving.load(Ordering::SeqCst))).unwrap();
+                assert!(known.awaited.is_some() || !known.named.is_empty());
+                assert!(documents.is_named(&digest(moving.load(Ordering::SeqCst))).unwrap());
+            }
+        });
+        assert_eq!(documents.describe(&digest(0)).map(|known| (known.named, known.awaited)), Ok((vec![0], None)));
+    }
 }

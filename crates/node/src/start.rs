@@ -155,12 +155,8 @@ fn share(
         warn!("this node follows the others and signs nothing");
         shared.status.update(|status| status.trouble = Some((trouble, clock::now())));
     }
-    let documents = Arc::new(Documents::new(
-        Arc::clone(&shared),
-        shelf,
-        PendingRecords::open(&opened.home.pending()),
-        &config.documents,
-    ));
+    let pending = PendingRecords::open(&opened.home.pending());
+    let documents = Arc::new(Documents::start(Arc::clone(&shared), shelf, pending, &config.documents)?);
     let dossiers = DossierArchive::of(opened.home.clone());
     let usual_group = config.web.group.clone().map(|group| group.0);
     Ok((Arc::new(NodeView { shared, documents, dossiers, usual_group }), submit))

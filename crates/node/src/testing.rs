@@ -1,6 +1,6 @@
 //! What the tests of several files share.
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, fs, path::Path, sync::Arc};
 
 use ed25519_dalek::SigningKey;
 use plenary_consensus::{Proposal, ProposalHead, Round, Signature};
@@ -9,7 +9,21 @@ use plenary_core::{
     Object, Record, Signer, TreeHead, ValidatorKey, VerifiedRecord,
 };
 use plenary_net::PeerName;
-use plenary_procedure::execute::Ledger;
+use plenary_procedure::execute::{self, Ledger};
+use plenary_rpc::pending::PendingRecords;
+use plenary_shelf::Shelf;
+use plenary_store::Store;
+use plenary_tests::ledger::Validators;
+
+use crate::{
+    config::{Config, FILE_NAME},
+    documents::Documents,
+    dossiers::archive::DossierArchive,
+    home::Home,
+    shared::Shared,
+    validators::Schedule,
+    view::NodeView,
+};
 
 /// The `number`-th record of the signer `who`, which no rule would take.
 pub(crate) fn record(who: &str, number: u64) -> VerifiedRecord {
@@ -86,11 +100,34 @@ pub(crate) fn ledger() -> Ledger {
         heartbeat_s: 600,
         notice: None,
         origin: "ledger.example".into(),
-        policy: "policy".into(),
+        policy: Validators::of_vectors(&["validator-1", "validator-2", "validator-3", "validator-4"])
+            .policy()
+            .to_string(),
         time: moment("2017-05-01T00:00:00Z"),
         validators: (1..=4).map(validator).collect(),
     };
     Ledger::found(&genesis.to_line().unwrap()).unwrap()
+}
+
+/// A node of that ledger at its beginning, without a loop or a network.
+pub(crate) fn node(folder: &Path) -> NodeView {
+    fs::write(folder.join(FILE_NAME), "name = \"validator-1\"").unwrap();
+    let (config, home, ledger) = (Config::read(folder).unwrap(), Home::new(folder), ledger());
+    let store = Store::create(&folder.join("data"), &ledger, &execute::genesis(&ledger).unwrap()).unwrap();
+    let schedule = Schedule::read(&store.view().unwrap()).unwrap();
+    let (shared, _) = Shared::new(&config, store, (schedule, BTreeMap::new()), None);
+    let shelf = Shelf::open(&home.documents(), config.documents.limits(0)).unwrap();
+    let pending = PendingRecords::open(&home.pending());
+    let documents = Arc::new(Documents::start(Arc::clone(&shared), shelf, pending, &config.documents).unwrap());
+    NodeView { shared, documents, dossiers: DossierArchive::of(home), usual_group: None }
+}
+
+/// Commits a block that registers an organisation, on 7 June 2017.
+pub(crate) fn register(store: &Store, id: &str) {
+    let (ledger, proposer, now) = (store.ledger(), ValidatorKey::of(&secret(1)), moment("2017-06-07T00:00:00Z"));
+    let proposal = execute::propose(ledger, &store.view().unwrap(), proposer, now, &[&registration(ledger, id)]);
+    let (block, delta) = proposal.unwrap().block.unwrap();
+    store.commit(&block, b"certificate", &delta).unwrap();
 }
 
 /// The registration of an organisation, which needs nothing before it.

@@ -1,7 +1,7 @@
 //! READY means that records become final; `status`, `/readyz`, `doctor` and the figures say the same of each trouble.
 
 use std::{
-    fs,
+    fs::{self, DirEntry},
     process::{Child, Command, Stdio},
 };
 
@@ -138,15 +138,23 @@ fn a_node_under_nohup_outlives_its_terminal_and_leaves_no_core() {
 fn what_a_block_waits_for_keeps_the_priority_of_the_process() {
     let machine = Machine::new();
     machine.must("testnet up --validators 2");
-    let threads = fs::read_dir(format!("/proc/{}/task", machine.pid(PATIENT))).unwrap();
-    let stats = Vec::from_iter(threads.filter_map(|thread| fs::read_to_string(thread.ok()?.path().join("stat")).ok()));
-    machine.must("testnet down");
+    // Documents are counted once their index has been written.
+    machine.until(&format!("status --home {}", machine.node(PATIENT).display()), "named by the ledger");
+    let threads = Vec::from_iter(fs::read_dir(format!("/proc/{}/task", machine.pid(PATIENT))).unwrap().flatten());
+    let of = |name: &str, file: &str| {
+        let read = |thread: &DirEntry, file: &str| fs::read_to_string(thread.path().join(file)).unwrap_or_default();
+        read(threads.iter().find(|thread| read(thread, "comm").trim() == name).expect(name), file)
+    };
     // It is the nineteenth field, and the name is the second.
     let niceness = |stat: &str| stat.rsplit_once(") ").unwrap().1.split(' ').nth(16).unwrap().parse::<i32>().unwrap();
     let own = niceness(&fs::read_to_string("/proc/thread-self/stat").unwrap());
-    for name in ["(replica)", "(network)", "(rocksdb:high)"] {
-        assert_eq!(stats.iter().find(|stat| stat.contains(name)).map(|stat| niceness(stat)), Some(own), "{name}");
+    for name in ["replica", "network", "index", "rocksdb:high"] {
+        assert_eq!(niceness(&of(name, "stat")), own, "{name}");
     }
+    // Not every system counts what a thread writes.
+    let has_written = |name| of(name, "io").lines().any(|line| line.starts_with("wchar") && line != "wchar: 0");
+    assert_eq!(has_written("index"), has_written("replica"));
+    machine.must("testnet down");
 }
 
 #[test]

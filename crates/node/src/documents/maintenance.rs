@@ -12,8 +12,8 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use plenary_core::{Height, genesis::Clock, hash::Digest, record::Name, time::Moment};
-use plenary_procedure::execute::Base as _;
+use plenary_core::{genesis::Clock, hash::Digest, record::Name, time::Moment};
+use plenary_procedure::execute::{Base as _, Head};
 use plenary_rpc::{
     limits,
     view::{DocumentCounts, View as LedgerView},
@@ -86,7 +86,7 @@ pub(crate) struct DocumentMaintenance {
     documents: Arc<Documents>,
     ledger: Arc<dyn LedgerView>,
     /// The block up to which the last look has read the log, unless it left some of that unread.
-    read: Option<Height>,
+    read: Option<Head>,
     wanted: VecDeque<Wanted>,
     sweep: Sweep,
     scrubber: Scrubber,
@@ -178,10 +178,10 @@ impl DocumentMaintenance {
         let _stage = self.documents.shared.stages.enter(Stage::Documents);
         let documents = Arc::clone(&self.documents);
         let unreadable = |error: StoreError| error.to_string();
-        let (height, mut read) = (documents.shared.store.head().height, None);
+        let (head, mut read) = (documents.shared.store.head(), None);
         for _ in 0..PARTS_MAX {
             if documents.read_on().map_err(unreadable)? {
-                read = Some(height);
+                read = Some(head);
                 break;
             }
         }
@@ -197,7 +197,7 @@ impl DocumentMaintenance {
         found.extend(self.scrubber.go_on(shelf, clock::now()).map_err(|error| error.to_string())?);
         // What came in is missing no more; while it came, it may have been erased.
         let arrived = shelf.take_arrived();
-        if mem::replace(&mut self.read, read) != Some(height) || !arrived.is_empty() {
+        if mem::replace(&mut self.read, read) != Some(head) || !arrived.is_empty() {
             documents.shared.status.update(|status| status.document_changes = status.document_changes.wrapping_add(1));
         }
         self.wanted.retain(|wanted| !arrived.contains(&wanted.digest));
@@ -262,7 +262,7 @@ impl DocumentMaintenance {
                 let rest = counts.named().saturating_mul(REST_OF_ONE_MS).clamp(REST_MS.0, REST_MS.1);
                 self.sweep.rests_until = now.plus_ms(rest);
                 self.documents.set_counts(counts, usage);
-                self.forget_unnamed(view)?;
+                self.forget_unnamed()?;
             }
         }
         Ok(())
@@ -352,17 +352,17 @@ impl DocumentMaintenance {
     }
 
     /// Destroys documents that no record has come to name, and beginnings that were not gone on with.
-    fn forget_unnamed(&self, view: &View<'_>) -> Result<(), String> {
+    fn forget_unnamed(&self) -> Result<(), String> {
+        // The index knows nothing of later blocks, which may be years later while the node catches up.
+        let Some(read) = self.read else { return Ok(()) };
         let clock = self.documents.shared.store.ledger().genesis().clock;
-        let Some(oldest) = unnamed_since(clock, clock::now(), view.head().time) else { return Ok(()) };
+        let Some(oldest) = unnamed_since(clock, clock::now(), read.time) else { return Ok(()) };
         let shelf = &self.documents.shelf;
         let enclosed: BTreeSet<Digest> = self.documents.pending.documents().iter().map(|it| it.digest.0).collect();
         for kept in shelf.kept().map_err(|error| error.to_string())? {
-            let is_named = !view.mentions(&kept.digest, 1).map_err(|error| error.to_string())?.is_empty();
-            if !is_named
+            if kept.since < oldest
                 && !enclosed.contains(&kept.digest)
-                && kept.since < oldest
-                && !self.documents.is_awaited(&kept.digest)
+                && !self.documents.is_named(&kept.digest).map_err(|error| error.to_string())?
             {
                 shelf.destroy(&kept.digest).map_err(|error| error.to_string())?;
                 info!(document = %kept.digest, "a document that no record names was forgotten");
@@ -374,7 +374,7 @@ impl DocumentMaintenance {
 
 /// Before when a document must have come that is forgotten, since no record has named it in time.
 ///
-/// That is judged by the last block: a node that catches up has yet to read the records that name what it holds.
+/// That is judged by the last block that was read: a node that catches up has yet to find the records that name it.
 /// A ledger that replays history knows no such time.
 fn unnamed_since(clock: Clock, now: Moment, last_block: Moment) -> Option<SystemTime> {
     let now = match clock {
@@ -400,7 +400,31 @@ enum Availability {
 
 #[cfg(test)]
 mod tests {
+    use std::fs::File;
+
     use super::*;
+    use crate::testing::{moment, node, register};
+
+    #[test]
+    fn a_document_is_not_forgotten_for_the_time_of_a_block_that_is_unread() {
+        let (home, digest) = (tempfile::tempdir().unwrap(), Digest::of(b"text"));
+        let node = Arc::new(node(home.path()));
+        let shelf = &node.documents.shelf;
+        let mut arrival = shelf.arrive(&digest, 4, 0).unwrap();
+        arrival.write(b"text").and_then(|()| arrival.finish()).unwrap();
+        let since = SystemTime::UNIX_EPOCH + Duration::from_millis(moment("2017-06-01T00:00:00Z").as_ms());
+        File::open(home.path().join("documents").join(digest.to_hex())).unwrap().set_modified(since).unwrap();
+        let start = || DocumentMaintenance::new(Arc::clone(&node.documents), node.clone(), None);
+        let mut early = start();
+        early.look().unwrap();
+        register(&node.shared.store, "late");
+        for maintenance in [early, start()] {
+            maintenance.forget_unnamed().unwrap();
+            assert_eq!(shelf.size(&digest), Some(4));
+        }
+        start().look().unwrap();
+        assert_eq!(shelf.size(&digest), None);
+    }
 
     #[test]
     fn a_node_that_catches_up_forgets_nothing() {

@@ -81,22 +81,29 @@ pub(crate) fn named(line: &[u8]) -> Vec<(Digest, u64)> {
 pub(crate) struct Reading {
     /// What it says of documents.
     pub(crate) found: Vec<Mention>,
+    /// The first entry that is left.
+    until: u64,
     /// Whether all of the log is read now.
     pub(crate) is_whole: bool,
 }
 
-/// Looks through the next entries, and keeps what they say of documents in the store's index.
-pub(crate) fn read_on(store: &Store) -> Result<Reading, StoreError> {
-    let view = store.view()?;
-    let (from, end) = (view.mentions_read()?, view.head().log.size);
-    let mut found = Vec::new();
-    if from == end {
-        return Ok(Reading { found, is_whole: true });
+impl Reading {
+    /// Looks through the next entries that the store's index knows nothing of, if there are any.
+    pub(crate) fn next(store: &Store) -> Result<Option<Self>, StoreError> {
+        let view = store.view()?;
+        let (from, end) = (view.mentions_read()?, view.head().log.size);
+        if from == end {
+            return Ok(None);
+        }
+        let (until, mut found) = (end.min(from.saturating_add(ENTRIES_AT_ONCE)), Vec::new());
+        view.visit_entries(from..until, |index, entry| of_entry(&view, index, entry).map(|more| found.extend(more)))?;
+        Ok(Some(Self { found, until, is_whole: until == end }))
     }
-    let read = end.min(from.saturating_add(ENTRIES_AT_ONCE));
-    view.visit_entries(from..read, |index, entry| of_entry(&view, index, entry).map(|more| found.extend(more)))?;
-    store.put_mentions(read, &found)?;
-    Ok(Reading { found, is_whole: read == end })
+
+    /// Adds it to that index.
+    pub(crate) fn keep(&self, store: &Store) -> Result<(), StoreError> {
+        store.put_mentions(self.until, &self.found)
+    }
 }
 
 /// What the entry at `index` says of documents.

@@ -12,7 +12,7 @@ use plenary_store::{EarlierLedger, Store};
 use tracing::{info, warn};
 
 use crate::{
-    documents::mentions,
+    documents::mentions::Reading,
     error::NodeError,
     home::{Home, HomeError, free_bytes, hand_over_all},
     opening::replay::{self, Replay, ReplayError},
@@ -91,7 +91,9 @@ fn make(home: &Home, earlier: &EarlierLedger, told: Listener<'_>) -> Result<(), 
         height = block.header.height;
     }
     earlier.copy_evidence(&replay.store)?;
-    while !mentions::read_on(&replay.store)?.is_whole {}
+    while let Some(reading) = Reading::next(&replay.store)? {
+        reading.keep(&replay.store)?;
+    }
     if !earlier.has(&replay.store.head())? {
         return Err(NodeError::Differs { path: data, why: "it ends with another seal".to_owned() });
     }

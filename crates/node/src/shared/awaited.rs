@@ -8,6 +8,7 @@ use plenary_core::{Digest, Moment, Name};
 const AWAITED_MAX: usize = 20_000;
 
 /// A document that a waiting record names.
+#[derive(Clone)]
 pub(crate) struct Awaited {
     pub(crate) bytes: u64,
     /// When the record lapses.

@@ -48,23 +48,16 @@ impl LastCosigned {
 
 #[cfg(test)]
 mod tests {
-    use plenary_core::ValidatorKey;
     use plenary_procedure::execute;
 
     use super::*;
-    use crate::testing::{ledger, moment, registration, secret};
+    use crate::testing::{ledger, register};
 
     #[test]
     fn the_last_checkpoint_proves_what_had_not_changed_since_when_it_was_asked_for() {
         let (ledger, folder, last) = (ledger(), tempfile::tempdir().unwrap(), LastCosigned::default());
         let store = Store::create(&folder.path().join("data"), &ledger, &execute::genesis(&ledger).unwrap()).unwrap();
-        let register = |id| {
-            let (proposer, now) = (ValidatorKey::of(&secret(1)), moment("2017-06-07T00:00:00Z"));
-            let proposal =
-                execute::propose(&ledger, &store.view().unwrap(), proposer, now, &[&registration(&ledger, id)]);
-            let (block, delta) = proposal.unwrap().block.unwrap();
-            store.commit(&block, b"certificate", &delta).unwrap();
-        };
+        let register = |id| register(&store, id);
         let cosign = |text: &str| {
             last.set(store.pin().unwrap());
             store.put_checkpoint(&store.head().log, text.as_bytes()).unwrap();
