@@ -288,18 +288,18 @@ mod tests {
         let (shared, awaited) = (&documents.shared, Awaited { bytes: 1, lapses: Moment::LAST, owner: None });
         assert!(documents.read_on().unwrap() && !documents.is_named(&digest(0)).unwrap());
         let expect = |number| shared.awaited().add(digest(number), awaited.clone(), clock::now());
-        let index = |number| {
+        let reading = |number| {
             let (digest, fate) = (digest(number), Fate::Named { bytes: 1 });
-            let mention = Mention { digest, may_name_people: false, index: 0, fate };
-            shared.store.put_mentions(shared.store.head().log.size, &[mention]).unwrap();
-            shared.awaited().remove(&digest);
+            let found = vec![Mention { digest, may_name_people: false, index: 0, fate }];
+            Arc::new(Reading { found, until: shared.store.head().log.size, is_whole: true })
         };
         expect(0);
         thread::scope(|scope| {
             let mover = scope.spawn(|| {
+                let writer = IndexWriter::start().unwrap();
                 for number in 0..20_000 {
                     expect(number + 1);
-                    index(number);
+                    writer.keep(shared, &reading(number)).unwrap();
                     moving.store(number + 1, Ordering::SeqCst);
                 }
             });

@@ -49,3 +49,19 @@ fn write(shared: &Shared, reading: &Reading) -> Result<(), StoreError> {
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::node;
+
+    #[test]
+    fn the_index_is_written_although_its_thread_is_gone() {
+        let home = tempfile::tempdir().unwrap();
+        let shared = node(home.path()).shared;
+        let unread = || Reading::next(&shared.store).unwrap().map(Arc::new);
+        let gone = IndexWriter { readings: mpsc::channel().0, results: mpsc::channel().1 };
+        gone.keep(&shared, &unread().unwrap()).unwrap();
+        assert!(unread().is_none());
+    }
+}

@@ -82,7 +82,7 @@ pub(crate) struct Reading {
     /// What it says of documents.
     pub(crate) found: Vec<Mention>,
     /// The first entry that is left.
-    until: u64,
+    pub(super) until: u64,
     /// Whether all of the log is read now.
     pub(crate) is_whole: bool,
 }
