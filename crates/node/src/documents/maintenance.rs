@@ -87,6 +87,8 @@ pub(crate) struct DocumentMaintenance {
     ledger: Arc<dyn LedgerView>,
     /// The block up to which the last look has read the log, unless it left some of that unread.
     read: Option<Head>,
+    /// Whether the other nodes were known to have no later block when that look began.
+    had_all_blocks: bool,
     wanted: VecDeque<Wanted>,
     sweep: Sweep,
     scrubber: Scrubber,
@@ -106,6 +108,7 @@ impl DocumentMaintenance {
             documents,
             ledger,
             read: None,
+            had_all_blocks: false,
             wanted: VecDeque::new(),
             sweep: Sweep::default(),
             scrubber: Scrubber::default(),
@@ -178,6 +181,7 @@ impl DocumentMaintenance {
         let _stage = self.documents.shared.stages.enter(Stage::Documents);
         let documents = Arc::clone(&self.documents);
         let unreadable = |error: StoreError| error.to_string();
+        self.had_all_blocks = documents.shared.has_all_blocks();
         let (head, mut read) = (documents.shared.store.head(), None);
         for _ in 0..PARTS_MAX {
             if documents.read_on().map_err(unreadable)? {
@@ -353,8 +357,8 @@ impl DocumentMaintenance {
 
     /// Destroys documents that no record has come to name, and beginnings that were not gone on with.
     fn forget_unnamed(&self) -> Result<(), String> {
-        // The index knows nothing of later blocks, which may be years later while the node catches up.
-        let Some(read) = self.read else { return Ok(()) };
+        // A block that is not here, or not read yet, may name any of them.
+        let Some(read) = self.read.filter(|_| self.had_all_blocks) else { return Ok(()) };
         let clock = self.documents.shared.store.ledger().genesis().clock;
         let Some(oldest) = unnamed_since(clock, clock::now(), read.time) else { return Ok(()) };
         let shelf = &self.documents.shelf;
@@ -374,7 +378,7 @@ impl DocumentMaintenance {
 
 /// Before when a document must have come that is forgotten, since no record has named it in time.
 ///
-/// That is judged by the last block that was read: a node that catches up has yet to find the records that name it.
+/// That is judged by the last block that was read: a node that is cut off has yet to find the records that name it.
 /// A ledger that replays history knows no such time.
 fn unnamed_since(clock: Clock, now: Moment, last_block: Moment) -> Option<SystemTime> {
     let now = match clock {
@@ -400,34 +404,67 @@ enum Availability {
 
 #[cfg(test)]
 mod tests {
-    use std::fs::File;
+    use std::{fs::File, path::Path};
+
+    use plenary_core::Height;
 
     use super::*;
-    use crate::testing::{moment, node, register};
+    use crate::{
+        testing::{moment, node, peer, register},
+        view::NodeView,
+    };
 
-    #[test]
-    fn a_document_is_not_forgotten_for_the_time_of_a_block_that_is_unread() {
-        let (home, digest) = (tempfile::tempdir().unwrap(), Digest::of(b"text"));
-        let node = Arc::new(node(home.path()));
-        let shelf = &node.documents.shelf;
-        let mut arrival = shelf.arrive(&digest, 4, 0).unwrap();
+    /// A node that has held a document since 1 June 2017, which no record names.
+    fn with_unnamed_document(home: &Path) -> Arc<NodeView> {
+        let (node, digest) = (Arc::new(node(home)), Digest::of(b"text"));
+        let mut arrival = node.documents.shelf.arrive(&digest, 4, 0).unwrap();
         arrival.write(b"text").and_then(|()| arrival.finish()).unwrap();
-        let since = SystemTime::UNIX_EPOCH + Duration::from_millis(moment("2017-06-01T00:00:00Z").as_ms());
-        File::open(home.path().join("documents").join(digest.to_hex())).unwrap().set_modified(since).unwrap();
-        let start = || DocumentMaintenance::new(Arc::clone(&node.documents), node.clone(), None);
-        let mut early = start();
-        early.look().unwrap();
-        register(&node.shared.store, "late");
-        for maintenance in [early, start()] {
-            maintenance.forget_unnamed().unwrap();
-            assert_eq!(shelf.size(&digest), Some(4));
+        let since = Duration::from_millis(moment("2017-06-01T00:00:00Z").as_ms());
+        let since = SystemTime::UNIX_EPOCH.checked_add(since).unwrap();
+        File::open(home.join("documents").join(digest.to_hex())).unwrap().set_modified(since).unwrap();
+        node
+    }
+
+    fn start(node: &Arc<NodeView>) -> DocumentMaintenance {
+        DocumentMaintenance::new(Arc::clone(&node.documents), node.clone(), None)
+    }
+
+    fn others_have(node: &NodeView, height: u64) {
+        for other in 2..=4 {
+            node.shared.status.heard_from(peer(other), Height::new(height), clock::now());
         }
-        start().look().unwrap();
-        assert_eq!(shelf.size(&digest), None);
     }
 
     #[test]
-    fn a_node_that_catches_up_forgets_nothing() {
+    fn a_document_is_not_forgotten_for_the_time_of_a_block_that_is_unread() {
+        let home = tempfile::tempdir().unwrap();
+        let node = with_unnamed_document(home.path());
+        others_have(&node, 0);
+        let mut early = start(&node);
+        early.look().unwrap();
+        register(&node.shared.store, "late");
+        early.forget_unnamed().unwrap();
+        assert_eq!(node.documents.shelf.bytes(), 4);
+        start(&node).look().unwrap();
+        assert_eq!(node.documents.shelf.bytes(), 0);
+    }
+
+    #[test]
+    fn a_document_is_forgotten_only_by_a_node_that_knows_it_has_every_block() {
+        let home = tempfile::tempdir().unwrap();
+        let node = with_unnamed_document(home.path());
+        let bytes_left = || start(&node).look().map(|_| node.documents.shelf.bytes()).unwrap();
+        register(&node.shared.store, "first");
+        assert_eq!(bytes_left(), 4, "nobody has been heard yet");
+        others_have(&node, 2);
+        assert_eq!(bytes_left(), 4, "the last block is missing");
+        register(&node.shared.store, "second");
+        node.shared.status.heard_from(peer(2), Some(Height::LAST), clock::now());
+        assert_eq!(bytes_left(), 0, "one liar does not keep it");
+    }
+
+    #[test]
+    fn time_passes_with_the_blocks_unless_the_ledger_replays_history() {
         //    today, the day of the last block, since when what is forgotten has been here
         check(Clock::Wall, 9, 9, 8);
         check(Clock::Wall, 9, 3, 2);

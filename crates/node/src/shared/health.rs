@@ -110,6 +110,15 @@ impl Shared {
         self.status.update(|status| status.too_few_since = since);
     }
 
+    /// Whether this node is known to lack no block, not even the last: until others have spoken, it may lack any.
+    pub(crate) fn has_all_blocks(&self) -> bool {
+        let (status, schedule) = (self.status.get(), self.schedule());
+        let enough = schedule.current.set.some_correct();
+        let theirs = status.reached_by(enough).max(status.stated_by(enough));
+        let is_alone = schedule.current.seats.iter().all(|seat| self.is_own(seat));
+        is_alone || theirs.is_some_and(|theirs| theirs <= self.store.head().height)
+    }
+
     /// Whether this node has every block that others have.
     pub(crate) fn has_caught_up(&self, status: &Status) -> Check {
         let here = self.store.head().height;
