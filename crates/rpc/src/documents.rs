@@ -5,7 +5,11 @@
 //! who sign for it (`challenge`); nothing else makes a node keep a document.
 //! Nothing is ever in memory whole, and nothing is handed out as a page of this node.
 
-use std::{io, sync::Arc, time::Duration};
+use std::{
+    io,
+    sync::Arc,
+    time::{Duration, SystemTime},
+};
 
 use axum::{
     Router,
@@ -331,6 +335,9 @@ impl Documents {
         let size = told.unwrap_or_else(|| self.shelf.limits().document);
         let mut signer = if stated.is_empty() { Some(self.requester(parts)?) } else { None };
         if self.shelf.size(digest).is_some() {
+            if let Some(signer) = &signer {
+                self.renew(signer, digest).map_err(|error| self.cannot_keep(digest, &error))?;
+            }
             return Ok(None);
         }
         if let Some(keeper) = known.kept_by_others.first() {
@@ -351,6 +358,18 @@ impl Documents {
         let arrival = self.shelf.arrive(digest, size, range.from);
         let arrival = arrival.map_err(|error| self.cannot_keep(digest, &error))?;
         Ok(Some(Upload { arrival, signer, _permit: permit }))
+    }
+
+    /// Gives a member who sends a document again the whole time to write its record, if their allowance has room.
+    fn renew(&self, who: &Requester, digest: &Digest) -> Result<(), ShelfError> {
+        let now = SystemTime::UNIX_EPOCH.checked_add(Duration::from_millis(self.view.now().as_ms()));
+        let Some((stored, now)) = self.shelf.stored(digest).zip(now) else { return Ok(()) };
+        let is_old = now.duration_since(stored.since).is_ok_and(|age| limits::RENEWED_AFTER <= age);
+        if is_old && self.uploads.allows(who, stored.bytes, Instant::now()) {
+            self.shelf.renew(digest, now)?;
+            self.uploads.count(who, stored.bytes, Instant::now());
+        }
+        Ok(())
     }
 
     /// Refuses what a member may not send any more without a record that names it.

@@ -179,6 +179,9 @@ pub const ARRIVALS_MAX: usize = 4;
 /// How long a document is kept that no record names: the time to write one.
 pub const UNNAMED_TIME: Duration = Duration::from_secs(24 * 3_600);
 
+/// From this age on, such a document begins its time anew when a member sends it again, and is counted for them.
+pub const RENEWED_AFTER: Duration = Duration::from_secs(3_600);
+
 /// How long somebody stays signed in: a day of a meeting, with its evening.
 pub const SESSION_TIME: Duration = Duration::from_secs(16 * 3_600);
 

@@ -48,7 +48,7 @@ pub struct StoredDocument {
     pub digest: Digest,
     /// Its size.
     pub bytes: u64,
-    /// When it came in.
+    /// When it came in, or was last renewed.
     pub since: SystemTime,
 }
 
@@ -208,11 +208,18 @@ impl Shelf {
 
     /// All whole documents.
     pub fn kept(&self) -> Result<Vec<StoredDocument>, ShelfError> {
-        let kept = |path: &PathBuf| {
-            let (digest, data) = (digest_of(path)?, fs::metadata(path).ok()?);
-            Some(StoredDocument { digest, bytes: data.len(), since: data.modified().ok()? })
-        };
-        Ok(files(&self.folder)?.iter().filter_map(kept).collect())
+        Ok(files(&self.folder)?.iter().filter_map(|path| stored_at(path)).collect())
+    }
+
+    /// One of them, if it is here.
+    pub fn stored(&self, digest: &Digest) -> Option<StoredDocument> {
+        stored_at(&self.place(digest))
+    }
+
+    /// Lets a whole document count as one that came in `now`.
+    pub fn renew(&self, digest: &Digest, now: SystemTime) -> Result<(), ShelfError> {
+        let path = self.place(digest);
+        File::open(&path).and_then(|file| file.set_modified(now)).map_err(ShelfError::of(&path))
     }
 
     /// Deletes the beginnings that were not gone on with since `time`.
@@ -340,6 +347,11 @@ fn overwrite(path: &Path) -> io::Result<()> {
         left = left.saturating_sub(u64::try_from(step).unwrap_or(left));
     }
     file.sync_all()
+}
+
+fn stored_at(path: &Path) -> Option<StoredDocument> {
+    let (digest, data) = (digest_of(path)?, fs::metadata(path).ok()?);
+    Some(StoredDocument { digest, bytes: data.len(), since: data.modified().ok()? })
 }
 
 fn length(path: &Path) -> u64 {

@@ -30,10 +30,15 @@ impl Documents {
     /// Keeps what a member has written, until a record names it or it is forgotten.
     pub fn keep_for(&self, writer: &Requester, bytes: &[u8]) -> Result<Digest, Fault> {
         let (digest, size) = (Digest::of(bytes), u64::try_from(bytes.len()).unwrap_or(u64::MAX));
-        if self.view.document(&digest)?.is_erased {
+        let cannot_keep = |_| Fault::new(Reason::NO_ROOM, "the node cannot keep the text");
+        let known = self.view.document(&digest)?;
+        if known.is_erased {
             return Err(Fault::new(Reason::DOCUMENT_ERASED, "the same text was erased by a record"));
         }
         if self.shelf.size(&digest).is_some() {
+            if known.named.is_empty() {
+                self.renew(writer, &digest).map_err(cannot_keep)?;
+            }
             return Ok(digest);
         }
         if !self.uploads.allows(writer, size, Instant::now()) {
@@ -44,7 +49,7 @@ impl Documents {
             .shelf
             .arrive(&digest, size, 0)
             .and_then(|mut arrival| arrival.write(bytes).and_then(|()| arrival.finish()));
-        kept.map(|()| digest).map_err(|_| Fault::new(Reason::NO_ROOM, "the node cannot keep the text"))
+        kept.map(|()| digest).map_err(cannot_keep)
     }
 
     /// Destroys a file that was sent only to be read once, unless a record names it.

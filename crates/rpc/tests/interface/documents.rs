@@ -1,6 +1,10 @@
 //! Documents over HTTP: sent, gone on with, read by those who may, and refused to others.
 
-use std::{io::Write as _, sync::Arc};
+use std::{
+    io::Write as _,
+    sync::Arc,
+    time::{Duration, SystemTime},
+};
 
 use axum::{
     Router,
@@ -15,10 +19,12 @@ use plenary_core::{
 };
 use plenary_procedure::state::Visibility;
 use plenary_rpc::{
-    challenge,
+    challenge::{self, Requester},
     client::{Client, ClientError, transfer::Outgoing},
-    documents, limits,
+    documents::Documents,
+    limits,
     server::members::members_only,
+    view::View as _,
 };
 use plenary_shelf::{Limits, Shelf};
 use plenary_tests::{keys::secret, node, records::any_record};
@@ -33,6 +39,7 @@ const MEMBER: &str = "fg-dlt/00000000000000000000000000000001";
 /// A node with documents.
 pub(crate) struct Node {
     view: Arc<node::Node>,
+    documents: Arc<Documents>,
     pub(crate) router: Router,
     _folder: TempDir,
 }
@@ -59,8 +66,8 @@ impl Node {
         let (view, folder) = (node::Node::with(0), TempDir::new().unwrap());
         let limits = Limits { document: 1_000_000, quota: 2_000_000, reserve: 0 };
         let shelf = Arc::new(Shelf::open(folder.path(), limits).unwrap());
-        let router = documents::router(view.clone(), shelf, usual, generous()).unwrap();
-        Self { view, router, _folder: folder }
+        let documents = Arc::new(Documents::new(view.clone(), shelf, usual, generous().into()).unwrap());
+        Self { view, router: Arc::clone(&documents).router(), documents, _folder: folder }
     }
 
     /// Records a document of an organisation that the secretariat registers, as if the type had one.
@@ -335,6 +342,28 @@ async fn strangers_are_told_the_length_of_what_is_not_theirs_and_no_name() {
     let head = node.ask("HEAD", &format!("/documents/{digest}"), &[], b"").await;
     assert_eq!((head.status, head.header("content-length")), (200, "11"));
     assert_eq!((head.header("content-disposition"), head.header("content-type")), ("", ""));
+}
+
+#[tokio::test]
+async fn what_is_sent_again_has_its_day_anew_as_far_as_the_allowance_goes() {
+    let (node, text) = (Node::open(Visibility::Public), vec![b'a'; 1_000_000]);
+    let (shelf, digest, who) = (node.documents.shelf(), Digest::of(&text), (MEMBER, &secret("member")));
+    let (member, now) = (Requester::parse(MEMBER).unwrap(), Duration::from_millis(node.view.now().as_ms()));
+    let age = |age: Duration| shelf.renew(&digest, SystemTime::UNIX_EPOCH + now - age).unwrap();
+    let is_renewed = || shelf.stored(&digest).unwrap().since == SystemTime::UNIX_EPOCH + now;
+    assert_eq!(node.ask_as("PUT", &digest, who, &text).await.status, 201);
+
+    age(limits::RENEWED_AFTER / 2);
+    assert_eq!((node.ask_as("PUT", &digest, who, &text).await.status, is_renewed()), (200, false));
+    age(limits::RENEWED_AFTER);
+    assert_eq!((node.put(&digest, &text).await.status, is_renewed()), (401, false));
+    assert_eq!((node.ask_as("PUT", &digest, who, &text).await.status, is_renewed()), (200, true));
+    // Pages keep what is typed under the same allowance, of which two texts are used.
+    let left = limits::UNNAMED_BYTES_MAX / 1_000_000 - 2;
+    for time in 0..=left {
+        age(limits::RENEWED_AFTER);
+        assert_eq!((node.documents.keep_for(&member, &text).unwrap(), is_renewed()), (digest, time < left));
+    }
 }
 
 #[tokio::test]
