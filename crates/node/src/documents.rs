@@ -124,7 +124,7 @@ impl Documents {
 
     /// What the ledger and the network say of a document.
     pub(crate) fn describe(&self, digest: &Digest) -> Result<DocumentView, StoreError> {
-        self.read_on()?;
+        let is_partial = !self.read_on()?;
         let (awaited, view) = self.awaited_and_view(digest)?;
         let mentions = view.mentions(digest, MENTIONS_MAX)?;
         let named_by = owner_of(&view, &mentions)?;
@@ -146,8 +146,8 @@ impl Documents {
         let schedule = self.shared.schedule();
         let seats = schedule.current.seats.iter();
         let names = seats.filter(|seat| holders.contains(&seat.peer)).map(|seat| seat.validator.name.clone());
-        let (named, holders) = (named.collect(), names.collect());
-        Ok(DocumentView { named, is_erased, awaited, holders, is_beyond_share, kept_by_others: Vec::new() })
+        let (named, holders, kept_by_others) = (named.collect(), names.collect(), Vec::new());
+        Ok(DocumentView { named, is_erased, awaited, holders, is_beyond_share, kept_by_others, is_partial })
     }
 
     /// The validators that keep a list with names, if that is what `named` name and this node is not among them.
@@ -278,8 +278,36 @@ mod tests {
         thread,
     };
 
+    use plenary_core::ValidatorKey;
+    use plenary_procedure::execute;
+    use plenary_rpc::server::Rate;
+
     use super::*;
-    use crate::testing::node;
+    use crate::testing::{moment, node, registration, secret};
+
+    #[test]
+    fn a_file_is_not_discarded_while_an_unread_entry_may_name_it() {
+        let (home, digest) = (tempfile::tempdir().unwrap(), Digest::of(b"text"));
+        let node = Arc::new(node(home.path()));
+        let (store, shelf) = (&node.shared.store, &node.documents.shelf);
+        while store.head().log.size <= mentions::ENTRIES_AT_ONCE {
+            let (ledger, first, now) = (store.ledger(), store.head().log.size, moment("2017-06-07T00:00:00Z"));
+            let records = Vec::from_iter((0..500).map(|number| registration(ledger, &format!("o-{first}-{number}"))));
+            let (proposer, now) = (ValidatorKey::of(&secret(1)), now.plus_ms(first));
+            let proposal = execute::propose(ledger, &store.view().unwrap(), proposer, now, &Vec::from_iter(&records));
+            let (block, delta) = proposal.unwrap().block.unwrap();
+            store.commit(&block, b"certificate", &delta).unwrap();
+        }
+        let mut arrival = shelf.arrive(&digest, 4, 0).unwrap();
+        arrival.write(b"text").and_then(|()| arrival.finish()).unwrap();
+        let limit = Rate::default().into();
+        let pages = plenary_rpc::documents::Documents::new(node.clone(), Arc::clone(shelf), Visibility::Public, limit);
+        let pages = pages.unwrap();
+        for bytes_left in [4, 0] {
+            pages.discard(&digest);
+            assert_eq!(shelf.bytes(), bytes_left);
+        }
+    }
 
     #[test]
     fn a_document_is_never_unknown_between_its_waiting_record_and_the_index() {

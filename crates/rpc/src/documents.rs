@@ -334,10 +334,7 @@ impl Documents {
         let told = range.total.or(largest);
         let size = told.unwrap_or_else(|| self.shelf.limits().document);
         let mut signer = if stated.is_empty() { Some(self.requester(parts)?) } else { None };
-        if self.shelf.size(digest).is_some() {
-            if let Some(signer) = &signer {
-                self.renew(signer, digest).map_err(|error| self.cannot_keep(digest, &error))?;
-            }
+        if self.holds(digest, signer.as_ref()).map_err(|error| self.cannot_keep(digest, &error))? {
             return Ok(None);
         }
         if let Some(keeper) = known.kept_by_others.first() {
@@ -360,16 +357,21 @@ impl Documents {
         Ok(Some(Upload { arrival, signer, _permit: permit }))
     }
 
-    /// Gives a member who sends a document again the whole time to write its record, if their allowance has room.
-    fn renew(&self, who: &Requester, digest: &Digest) -> Result<(), ShelfError> {
+    /// Whether a document that is sent need not come in.
+    ///
+    /// The `signer` of one that no record names gets the whole time to write that record, if their allowance has room.
+    fn holds(&self, digest: &Digest, signer: Option<&Requester>) -> Result<bool, ShelfError> {
+        let Some(stored) = self.shelf.stored(digest) else { return Ok(false) };
         let now = SystemTime::UNIX_EPOCH.checked_add(Duration::from_millis(self.view.now().as_ms()));
-        let Some((stored, now)) = self.shelf.stored(digest).zip(now) else { return Ok(()) };
+        let Some((who, now)) = signer.zip(now) else { return Ok(true) };
         let is_old = now.duration_since(stored.since).is_ok_and(|age| limits::RENEWED_AFTER <= age);
         if is_old && self.uploads.allows(who, stored.bytes, Instant::now()) {
-            self.shelf.renew(digest, now)?;
+            if !self.shelf.renew(digest, now)? {
+                return Ok(false);
+            }
             self.uploads.count(who, stored.bytes, Instant::now());
         }
-        Ok(())
+        Ok(true)
     }
 
     /// Refuses what a member may not send any more without a record that names it.

@@ -326,6 +326,8 @@ pub struct DocumentView {
     pub is_beyond_share: bool,
     /// The validators that keep it, if it is a list with names and this node is not among them.
     pub kept_by_others: Vec<Name>,
+    /// Whether the log has entries that were not read for documents yet, and may say more.
+    pub is_partial: bool,
 }
 
 /// How many documents the ledger names.

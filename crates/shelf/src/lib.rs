@@ -1,9 +1,10 @@
 //! Documents on a node's disk: files that are named by their SHA-256.
 //!
 //! ```text
-//! documents/2c26b46b…              a whole document
-//! documents/arriving/2c26b46b…     the beginning of one that was cut off
-//! documents/arriving/2c26b46b….7   one that comes in now
+//! documents/2c26b46b…                      a whole document
+//! documents/arriving/2c26b46b…             the beginning of one that was cut off
+//! documents/arriving/2c26b46b….7           one that comes in now
+//! documents/arriving/2c26b46b….destroyed   one that is being overwritten
 //! ```
 //!
 //! A file has its name only once all its bytes are on the disk and have the

@@ -10,7 +10,7 @@ use std::{
     os::unix::fs::PermissionsExt as _,
     path::{Path, PathBuf},
     sync::{
-        Arc, Mutex, PoisonError,
+        Arc, Mutex, MutexGuard, PoisonError,
         atomic::{AtomicU64, Ordering},
     },
     time::SystemTime,
@@ -29,6 +29,9 @@ const SEEN_HASHES: u32 = 2;
 
 /// Bytes that are hashed or overwritten at once.
 const STEP_BYTES: usize = 1 << 18;
+
+/// The ending of a file that is being overwritten.
+const DESTROYED: &str = "destroyed";
 
 /// How much a shelf takes.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -67,6 +70,8 @@ pub struct Shelf {
     arrived: Mutex<BTreeSet<Digest>>,
     /// Those that were here at the start, or have come in or been found since.
     seen: AtomicBloomFilter<RandomState>,
+    /// Held from the moment at which a document is found unwanted until it is gone, and by whoever promises to keep one.
+    names: Mutex<()>,
 }
 
 impl Shelf {
@@ -85,11 +90,14 @@ impl Shelf {
             sound: Mutex::default(),
             arrived: Mutex::default(),
             seen: AtomicBloomFilter::with_num_bits(SEEN_BITS).hasher(RandomState::new()).hashes(SEEN_HASHES),
+            names: Mutex::default(),
         };
         for path in files(&arriving)? {
             // A beginning has no ending to its name; one that was cut off has a number.
-            if let (Some(digest), true) = (digest_of(&path), path.extension().is_some()) {
-                shelf.put_back(&digest, &path)?;
+            match (digest_of(&path), path.extension()) {
+                (_, Some(ending)) if ending == DESTROYED => shelf.wipe(&path)?,
+                (Some(digest), Some(_)) => shelf.put_back(&digest, &path)?,
+                _ => {}
             }
         }
         let all = [files(folder)?, files(&arriving)?].concat();
@@ -144,7 +152,8 @@ impl Shelf {
         file.seek(SeekFrom::Start(from))
             .and_then(|_| file.take(limit).read_to_end(&mut bytes))
             .map_err(ShelfError::of(&path))?;
-        Ok(Some(bytes))
+        // One that has lost its name meanwhile may have been overwritten.
+        Ok(path.exists().then_some(bytes))
     }
 
     /// Compares all bytes of a whole document with its digest; whether it is here.
@@ -190,20 +199,49 @@ impl Shelf {
 
     /// Overwrites and deletes a document and every beginning of it; whether there was anything.
     pub fn destroy(&self, digest: &Digest) -> Result<bool, ShelfError> {
-        let mut found = false;
-        for path in [self.place(digest), self.beginning(digest)] {
+        self.destroy_holding(&self.names(), digest)
+    }
+
+    /// Destroys a whole document if `is_unwanted` finds it so; whether it did.
+    ///
+    /// Nobody is told that the document is [stored](Self::stored) between that finding and its end.
+    pub fn forget(
+        &self,
+        digest: &Digest,
+        is_unwanted: impl FnOnce(&StoredDocument) -> bool,
+    ) -> Result<bool, ShelfError> {
+        let names = self.names();
+        if !stored_at(&self.place(digest)).as_ref().is_some_and(is_unwanted) {
+            return Ok(false);
+        }
+        self.destroy_holding(&names, digest)
+    }
+
+    fn destroy_holding(&self, _names: &MutexGuard<'_, ()>, digest: &Digest) -> Result<bool, ShelfError> {
+        let (aside, mut found) = (self.beginning(digest).with_extension(DESTROYED), false);
+        for path in [aside.clone(), self.place(digest), self.beginning(digest)] {
             if path.exists() {
-                // One that cannot be overwritten is deleted all the same.
-                let overwritten = overwrite(&path);
-                self.remove(&path)?;
-                drop(overwritten);
+                // Half overwritten, it must not pass for the document. A full disk may have no room for the new name.
+                let is_aside = fs::rename(&path, &aside).is_ok();
+                self.sync_names()?;
+                self.wipe(if is_aside { &aside } else { &path })?;
                 found = true;
             }
         }
         if found {
-            sync(&self.folder)?;
+            self.sync_names()?;
         }
         Ok(found)
+    }
+
+    /// Overwrites and deletes a file; one that cannot be overwritten is deleted all the same.
+    fn wipe(&self, path: &Path) -> Result<(), ShelfError> {
+        drop(overwrite(path));
+        self.remove(path)
+    }
+
+    fn sync_names(&self) -> Result<(), ShelfError> {
+        sync(&self.folder).and_then(|()| sync(&self.folder.join("arriving")))
     }
 
     /// All whole documents.
@@ -211,15 +249,17 @@ impl Shelf {
         Ok(files(&self.folder)?.iter().filter_map(|path| stored_at(path)).collect())
     }
 
-    /// One of them, if it is here.
+    /// One of them, if it is here and not being forgotten.
     pub fn stored(&self, digest: &Digest) -> Option<StoredDocument> {
+        let _names = self.names();
         stored_at(&self.place(digest))
     }
 
-    /// Lets a whole document count as one that came in `now`.
-    pub fn renew(&self, digest: &Digest, now: SystemTime) -> Result<(), ShelfError> {
-        let path = self.place(digest);
-        File::open(&path).and_then(|file| file.set_modified(now)).map_err(ShelfError::of(&path))
+    /// Lets a whole document count as one that came in `now`; whether it is still here.
+    pub fn renew(&self, digest: &Digest, now: SystemTime) -> Result<bool, ShelfError> {
+        let (_names, path) = (self.names(), self.place(digest));
+        let Some(file) = open(&path)? else { return Ok(false) };
+        file.set_modified(now).map(|()| true).map_err(ShelfError::of(&path))
     }
 
     /// Deletes the beginnings that were not gone on with since `time`.
@@ -252,10 +292,11 @@ impl Shelf {
 
     /// Gives an arrival whose bytes are right the name of its document, lastingly.
     pub(crate) fn keep(&self, digest: &Digest, path: &Path) -> Result<(), ShelfError> {
-        let place = self.place(digest);
+        let (names, place) = (self.names(), self.place(digest));
         let twice = length(&place);
         self.seen.insert(digest.as_bytes());
         fs::rename(path, &place).map_err(ShelfError::of(&place))?;
+        drop(names);
         self.bytes.fetch_sub(twice, Ordering::Relaxed);
         self.note_sound(*digest);
         sync(&self.folder)?;
@@ -298,6 +339,10 @@ impl Shelf {
 
     fn beginning(&self, digest: &Digest) -> PathBuf {
         self.folder.join("arriving").join(digest.to_hex())
+    }
+
+    fn names(&self) -> MutexGuard<'_, ()> {
+        self.names.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn is_sound(&self, digest: &Digest) -> bool {

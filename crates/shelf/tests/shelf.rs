@@ -5,7 +5,8 @@ use std::{
     collections::BTreeMap,
     fs,
     path::Path,
-    sync::Arc,
+    sync::{Arc, Barrier},
+    thread,
     time::{Duration, SystemTime},
 };
 
@@ -143,6 +144,55 @@ fn a_destroyed_document_is_gone_with_its_beginnings() {
     assert!(shelf.destroy(&digest).unwrap());
     assert!(!shelf.destroy(&digest).unwrap());
     assert_eq!((shelf.begun(&digest), shelf.size(&digest), shelf.bytes()), (0, None, 0));
+}
+
+#[test]
+fn a_document_that_is_being_destroyed_is_read_whole_or_not_at_all() {
+    let (folder, text) = (tempfile::tempdir().unwrap(), vec![b'a'; 4_000_000]);
+    let shelf = Arc::new(Shelf::open(folder.path(), Limits { document: u64::MAX, quota: u64::MAX, ..LIMITS }).unwrap());
+    for _ in 0..20 {
+        let digest = put(&shelf, &text);
+        thread::scope(|scope| {
+            scope.spawn(|| shelf.destroy(&digest).unwrap());
+            while let Some(read) = shelf.read(&digest, 0, text.len()).unwrap() {
+                assert!(read == text, "zeros were handed out");
+            }
+        });
+    }
+}
+
+#[test]
+fn destroying_that_was_cut_off_is_finished() {
+    let (folder, digest) = (tempfile::tempdir().unwrap(), Digest::of(b"personal"));
+    let (shelf, witness) = (open(folder.path()), folder.path().join("witness"));
+    let aside = folder.path().join("arriving").join(digest.to_hex()).with_extension("destroyed");
+    let at_a_start = || drop(open(folder.path()));
+    for finish in [&at_a_start as &dyn Fn(), &|| assert!(shelf.destroy(&digest).unwrap())] {
+        fs::write(&witness, b"\0\0\0\0onal").unwrap();
+        fs::hard_link(&witness, &aside).unwrap();
+        finish();
+        assert_eq!((fs::read(&witness).unwrap(), aside.exists(), shelf.begun(&digest)), (vec![0; 8], false, 0));
+    }
+}
+
+#[test]
+fn nobody_is_promised_a_document_that_was_found_unwanted() {
+    let folder = tempfile::tempdir().unwrap();
+    let (shelf, digest) = (open(folder.path()), Digest::of(b"a draft"));
+    let is_stored = || shelf.stored(&digest).is_some();
+    let is_renewed = || shelf.renew(&digest, SystemTime::UNIX_EPOCH).unwrap();
+    let is_sent_again = || put(&shelf, b"a draft") == digest;
+    for ask in [&is_stored as &(dyn Fn() -> bool + Sync), &is_renewed, &is_sent_again].repeat(20) {
+        put(&shelf, b"a draft");
+        assert!(!shelf.forget(&digest, |_| false).unwrap() && ask());
+        let is_found = Barrier::new(2);
+        let is_promised = thread::scope(|scope| {
+            let asker = scope.spawn(|| (is_found.wait(), ask()).1);
+            assert!(shelf.forget(&digest, |stored| (is_found.wait(), stored.bytes == 7).1).unwrap());
+            asker.join().unwrap()
+        });
+        assert_eq!(is_promised, read(&shelf, &digest).is_some());
+    }
 }
 
 #[test]

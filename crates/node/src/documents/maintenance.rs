@@ -18,6 +18,7 @@ use plenary_rpc::{
     limits,
     view::{DocumentCounts, View as LedgerView},
 };
+use plenary_shelf::StoredDocument;
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 use tokio::{
     sync::watch,
@@ -362,13 +363,16 @@ impl DocumentMaintenance {
         let clock = self.documents.shared.store.ledger().genesis().clock;
         let Some(oldest) = unnamed_since(clock, clock::now(), read.time) else { return Ok(()) };
         let shelf = &self.documents.shelf;
-        let enclosed: BTreeSet<Digest> = self.documents.pending.documents().iter().map(|it| it.digest.0).collect();
+        let is_enclosed = |digest| self.documents.pending.documents().iter().any(|it| it.digest.0 == digest);
+        let is_unwanted = |kept: &StoredDocument| {
+            let is_unnamed = kept.since < oldest && !self.documents.is_named(&kept.digest)?;
+            Ok::<_, StoreError>(is_unnamed && !is_enclosed(kept.digest))
+        };
         for kept in shelf.kept().map_err(|error| error.to_string())? {
-            if kept.since < oldest
-                && !enclosed.contains(&kept.digest)
-                && !self.documents.is_named(&kept.digest).map_err(|error| error.to_string())?
+            // It may be sent again or named at any moment, so the shelf asks once more.
+            if is_unwanted(&kept).map_err(|error| error.to_string())?
+                && shelf.forget(&kept.digest, |it| is_unwanted(it) == Ok(true)).map_err(|error| error.to_string())?
             {
-                shelf.destroy(&kept.digest).map_err(|error| error.to_string())?;
                 info!(document = %kept.digest, "a document that no record names was forgotten");
             }
         }

@@ -21,7 +21,7 @@ use plenary_procedure::{
 use plenary_store::{Error as StoreError, Fate, Mention, Store, View};
 
 /// Entries that are read at once for documents, and at most before a question is answered.
-const ENTRIES_AT_ONCE: u64 = 2_000;
+pub(super) const ENTRIES_AT_ONCE: u64 = 2_000;
 
 /// Links of a chain that are read at once.
 const PAGE: usize = 500;

@@ -4,7 +4,7 @@ use plenary_core::Digest;
 use tokio::time::Instant;
 
 use super::Documents;
-use crate::{challenge::Requester, fault::Fault, reason::Reason};
+use crate::{challenge::Requester, fault::Fault, reason::Reason, view::DocumentView};
 
 impl Documents {
     /// The size of a document, if it is here and `reader` may have it.
@@ -35,10 +35,7 @@ impl Documents {
         if known.is_erased {
             return Err(Fault::new(Reason::DOCUMENT_ERASED, "the same text was erased by a record"));
         }
-        if self.shelf.size(&digest).is_some() {
-            if known.named.is_empty() {
-                self.renew(writer, &digest).map_err(cannot_keep)?;
-            }
+        if self.holds(&digest, known.named.is_empty().then_some(writer)).map_err(cannot_keep)? {
             return Ok(digest);
         }
         if !self.uploads.allows(writer, size, Instant::now()) {
@@ -52,12 +49,11 @@ impl Documents {
         kept.map(|()| digest).map_err(cannot_keep)
     }
 
-    /// Destroys a file that was sent only to be read once, unless a record names it.
+    /// Destroys a file that was sent only to be read once, unless a record names it, or one that is unread may.
     pub fn discard(&self, digest: &Digest) {
-        let is_pending = self.pending.iter().flat_map(|it| it.documents()).any(|it| it.digest.0 == *digest);
-        if !is_pending && self.known(digest).is_ok_and(|known| known.named.is_empty() && known.awaited.is_none()) {
-            // What stays is forgotten within a day.
-            drop(self.shelf.destroy(digest));
-        }
+        let is_pending = || self.pending.iter().flat_map(|it| it.documents()).any(|it| it.digest.0 == *digest);
+        let is_unnamed = |known: DocumentView| known.named.is_empty() && known.awaited.is_none() && !known.is_partial;
+        // What stays is forgotten within a day.
+        drop(self.shelf.forget(digest, |_| !is_pending() && self.known(digest).is_ok_and(is_unnamed)));
     }
 }

@@ -349,7 +349,7 @@ async fn what_is_sent_again_has_its_day_anew_as_far_as_the_allowance_goes() {
     let (node, text) = (Node::open(Visibility::Public), vec![b'a'; 1_000_000]);
     let (shelf, digest, who) = (node.documents.shelf(), Digest::of(&text), (MEMBER, &secret("member")));
     let (member, now) = (Requester::parse(MEMBER).unwrap(), Duration::from_millis(node.view.now().as_ms()));
-    let age = |age: Duration| shelf.renew(&digest, SystemTime::UNIX_EPOCH + now - age).unwrap();
+    let age = |age: Duration| assert!(shelf.renew(&digest, SystemTime::UNIX_EPOCH + now - age).unwrap());
     let is_renewed = || shelf.stored(&digest).unwrap().since == SystemTime::UNIX_EPOCH + now;
     assert_eq!(node.ask_as("PUT", &digest, who, &text).await.status, 201);
 
