@@ -7,7 +7,8 @@
 #   bash node-config/run.sh package    a Debian package of Plenary (the profile is dist, or the one that is given)
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export PATH="$PWD/node-config/compiler:$HOME/.cargo/bin:$PATH"
+NODEJS=${XDG_CACHE_HOME:-$HOME/.cache}/plenary/nodejs
+export PATH="$PWD/node-config/compiler:$HOME/.cargo/bin:$NODEJS/bin:$PATH"
 X86_64=x86_64-unknown-linux-gnu
 
 as_root() {
@@ -61,8 +62,8 @@ to_build() { # and what is wanted besides
 }
 
 to_test() { # besides: a browser, other people's verifiers, a wrong clock, a proxy, and what judges service and package
-  to_build ca-certificates chromium curl faketime python3-venv shellcheck systemd xz-utils
-  command -v npm >/dev/null || install nodejs npm
+  to_build ca-certificates chromium curl faketime libatomic1 python3-venv shellcheck systemd xz-utils
+  bash tests/nodejs.sh "$NODEJS"
   command -v promtool >/dev/null || install_alone prometheus usr/bin/promtool
   command -v nginx >/dev/null || install_alone nginx usr/sbin/nginx
   command -v cargo-deb >/dev/null || cargo install cargo-deb --locked
@@ -89,7 +90,7 @@ as_tested() { # builds the program, and prints its place
 shared_rocksdb() { # prints the folder of the library that demonstration and tests are linked with
   local folder
   folder=$(cargo check --release --locked --message-format json |
-    sed -n 's/.*"out_dir":"\([^"]*\/librocksdb-sys-[^"]*\)".*/\1/p')
+    sed -n 's/.*"out_dir":"\([^"]*\/librocksdb-sys\/[^"]*\)".*/\1/p')
   [[ -f "$folder/librocksdb.a" ]] || {
     echo "the build of RocksDB is not found" >&2
     return 1

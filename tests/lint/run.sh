@@ -13,4 +13,4 @@ mapfile -t modules < <(grep -rlx --include '*.js' '// @ts-check' crates)
 "$tools/node_modules/.bin/eslint" --config "$tools/eslint.config.mjs" "${modules[@]}"
 
 mapfile -t scripts < <(grep -rlx --include '*.sh' '# shellcheck shell=bash' crates tests/lint)
-shellcheck "${scripts[@]}" .ci/run tests/run.sh node-config/{run.sh,choose-build,compiler/*}
+shellcheck "${scripts[@]}" .ci/run tests/{run,nodejs}.sh node-config/{run.sh,choose-build,compiler/*}

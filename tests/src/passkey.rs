@@ -64,7 +64,7 @@ impl Authenticator {
 
     /// The public point: `04`, X and Y.
     pub fn point(&self) -> Vec<u8> {
-        self.secret.verifying_key().to_encoded_point(false).as_bytes().to_vec()
+        self.secret.verifying_key().to_sec1_point(false).as_bytes().to_vec()
     }
 
     /// The public key, as OpenSSH writes it.
@@ -88,7 +88,7 @@ impl Authenticator {
             [&host.as_bytes()[..], &[self.flags], &self.counter.to_be_bytes(), &self.extensions].concat();
         let made: Signature =
             self.secret.sign(&[&authenticator_data[..], Digest::of(&client_data).as_bytes()].concat());
-        let low = made.normalize_s().unwrap_or(made);
+        let low = made.normalize_s();
         let signature = if self.is_high { Signature::from_scalars(low.r(), -low.s()).unwrap() } else { low };
         Assertion { authenticator_data, client_data, signature: signature.to_der().as_bytes().to_vec() }
     }

@@ -1,6 +1,7 @@
 //! Peers that keep no limit: the same protocols without the code under test.
 #![allow(clippy::wildcard_enum_match_arm, reason = "a test looks for one event among many")]
 #![allow(missing_docs, reason = "libp2p's macro writes an enum of events without a word")]
+#![expect(unreachable_code, reason = "it also passes on the events of protocols that have none")]
 
 use std::{io, net::SocketAddr, time::Duration};
 

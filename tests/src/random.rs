@@ -2,7 +2,7 @@
 
 use rand_chacha::{
     ChaCha8Rng,
-    rand_core::{RngCore, SeedableRng},
+    rand_core::{Rng as _, SeedableRng as _},
 };
 
 /// Chance that is the same for the same seed, on every machine.

@@ -239,12 +239,15 @@ fn others_take_what_is_exported(demo: &Demo, home: &Path, receipt: &Path) {
     must(&["deliverable", "dossier", "D3.3", "--out", &path("D3.3.tar")]);
     let graph = must(&["export", "prov", "--dossier", &path("D3.3.tar"), "--anchor", &demo.ledger]);
     fs::write(path("D3.3.json"), graph).unwrap();
-    if let Some(found) = others::run("provenance.py", &[path("D3.3.json").into()]) {
+    if let Some(found) = others::run(env!("CARGO_TARGET_TMPDIR"), "provenance.py", &[path("D3.3.json").into()]) {
         let found: Vec<usize> = found.split(' ').map(|number| number.parse().unwrap()).collect();
         assert!(found.len() == 3 && found.iter().all(|number| *number > 5), "{found:?}");
     }
     for script in ["receipts.py", "receipts.cjs"] {
-        assert!(others::run(script, &[receipt.to_owned()]).is_none_or(|checked| checked == "1"));
+        assert!(
+            others::run(env!("CARGO_TARGET_TMPDIR"), script, &[receipt.to_owned()])
+                .is_none_or(|checked| checked == "1")
+        );
     }
 }
 

@@ -210,7 +210,8 @@ mod tests {
                 assert_eq!(earlier, span.and_then(|span| date.0.checked_sub(span).ok()).and_then(Date::of));
                 assert!(later.is_none_or(|later| later.days_since(date) == i64::from(days)));
             }
-            let midnight = date.0.to_zoned(jiff::tz::TimeZone::UTC).ok().map(|it| it.timestamp().as_millisecond());
+            let midnight =
+                date.0.to_zoned_datetime(jiff::tz::TimeZone::UTC).ok().map(|it| it.timestamp().as_millisecond());
             assert_eq!(date.begins(0).map(|it| i64::try_from(it.as_ms()).unwrap()), midnight);
         }
     }

@@ -21,7 +21,7 @@ use crate::{
 const INFLATED_MAX: u64 = 64 << 20;
 
 /// What may stand between the cells of a line.
-const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
+const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// The cells of a row that hold something, by their columns.
 pub type Cells = BTreeMap<u32, String>;

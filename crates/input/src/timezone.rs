@@ -86,7 +86,7 @@ pub fn dashed(text: &str) -> String {
 
 /// What the clocks of a zone show at a moment, with their offset: `2017-10-17 09:30 +02:00`.
 pub fn local(name: &str, moment: Moment) -> Option<String> {
-    let zoned = timestamp(moment).ok()?.to_zoned(TimeZone::get(name).ok()?);
+    let zoned = timestamp(moment).ok()?.to_zoned_datetime(TimeZone::get(name).ok()?);
     Some(zoned.strftime("%Y-%m-%d %H:%M %:z").to_string())
 }
 

@@ -1,4 +1,5 @@
 //! The protocols that run on a connection with another node.
+#![expect(unreachable_code, reason = "libp2p's macro passes on the events of protocols that have none")]
 
 use libp2p::{StreamProtocol, ping, swarm::NetworkBehaviour};
 use libp2p_allow_block_list::AllowedPeers;

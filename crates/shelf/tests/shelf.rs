@@ -167,7 +167,8 @@ fn destroying_that_was_cut_off_is_finished() {
     let (shelf, witness) = (open(folder.path()), folder.path().join("witness"));
     let aside = folder.path().join("arriving").join(digest.to_hex()).with_extension("destroyed");
     let at_a_start = || drop(open(folder.path()));
-    for finish in [&at_a_start as &dyn Fn(), &|| assert!(shelf.destroy(&digest).unwrap())] {
+    let ways: [&dyn Fn(); 2] = [&at_a_start, &|| assert!(shelf.destroy(&digest).unwrap())];
+    for finish in ways {
         fs::write(&witness, b"\0\0\0\0onal").unwrap();
         fs::hard_link(&witness, &aside).unwrap();
         finish();
@@ -182,7 +183,8 @@ fn nobody_is_promised_a_document_that_was_found_unwanted() {
     let is_stored = || shelf.stored(&digest).is_some();
     let is_renewed = || shelf.renew(&digest, SystemTime::UNIX_EPOCH).unwrap();
     let is_sent_again = || put(&shelf, b"a draft") == digest;
-    for ask in [&is_stored as &(dyn Fn() -> bool + Sync), &is_renewed, &is_sent_again].repeat(20) {
+    let asks: [&(dyn Fn() -> bool + Sync); 3] = [&is_stored, &is_renewed, &is_sent_again];
+    for ask in asks.repeat(20) {
         put(&shelf, b"a draft");
         assert!(!shelf.forget(&digest, |_| false).unwrap() && ask());
         let is_found = Barrier::new(2);

@@ -1,7 +1,7 @@
 //! A person's record under a key of its own: without the key it is noise.
 
 use chacha20poly1305::{
-    Key, XChaCha20Poly1305, XNonce,
+    XChaCha20Poly1305, XNonce,
     aead::{Aead as _, KeyInit as _, Payload},
 };
 use plenary_core::Digest;
@@ -41,7 +41,7 @@ impl RecordKey {
     pub(crate) fn seal(&self, owner: &str, text: &[u8]) -> Result<Vec<u8>, getrandom::Error> {
         let mut nonce = XNonce::default();
         getrandom::fill(&mut nonce)?;
-        let cipher = XChaCha20Poly1305::new(Key::from_slice(self.as_slice()));
+        let cipher = XChaCha20Poly1305::new((&*self.0).into());
         // Encryption fails only beyond 256 GiB.
         let sealed = cipher.encrypt(&nonce, Payload { msg: text, aad: owner.as_bytes() }).unwrap_or_default();
         Ok([nonce.as_slice(), &sealed].concat())
@@ -49,10 +49,10 @@ impl RecordKey {
 
     /// The text, if it was sealed under this key for `owner` and nobody has changed it.
     pub(crate) fn open(&self, owner: &str, sealed: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
-        let (nonce, sealed) = sealed.split_at_checked(24)?;
-        let cipher = XChaCha20Poly1305::new(Key::from_slice(self.as_slice()));
+        let (nonce, sealed) = sealed.split_first_chunk::<24>()?;
+        let cipher = XChaCha20Poly1305::new((&*self.0).into());
         let payload = Payload { msg: sealed, aad: owner.as_bytes() };
-        cipher.decrypt(XNonce::from_slice(nonce), payload).ok().map(Zeroizing::new)
+        cipher.decrypt(nonce.into(), payload).ok().map(Zeroizing::new)
     }
 }
 

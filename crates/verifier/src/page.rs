@@ -27,8 +27,8 @@ const SCRIPT_LINK: &str = "<script type=\"module\" src=\"page.js\"></script>";
 
 /// The licences of the vendored modules, which must be distributed with them.
 const LICENCES: [(&str, &str); 2] = [
-    ("@noble/ed25519 3.2.0", include_str!("browser/vendor/noble-ed25519/LICENSE")),
-    ("@noble/hashes 2.4.0", include_str!("browser/vendor/noble-hashes/LICENSE")),
+    ("@noble/ed25519 3.3.0", include_str!("browser/vendor/noble-ed25519/LICENSE")),
+    ("@noble/hashes 2.5.1", include_str!("browser/vendor/noble-hashes/LICENSE")),
 ];
 
 /// Every module, after those that it imports.

@@ -15,7 +15,7 @@ use std::{cmp::Reverse, collections::BTreeMap, iter::Peekable, mem, ops::Range};
 use anyhow::{Context as _, Result};
 use proc_macro2::Span;
 use syn::{
-    Arm, Block, Expr, Signature,
+    Block, Expr, PatGuard, Signature,
     spanned::Spanned as _,
     visit::{self, Visit},
 };
@@ -64,11 +64,9 @@ impl<'ast> Visit<'ast> for Parts {
         visit::visit_block(self, block);
     }
 
-    fn visit_arm(&mut self, arm: &'ast Arm) {
-        if let Some((_, guard)) = &arm.guard {
-            self.note(guard.span(), ROUND);
-        }
-        visit::visit_arm(self, arm);
+    fn visit_pat_guard(&mut self, pattern: &'ast PatGuard) {
+        self.note(pattern.guard.span(), ROUND);
+        visit::visit_pat_guard(self, pattern);
     }
 
     fn visit_expr(&mut self, expr: &'ast Expr) {

@@ -4,19 +4,14 @@
 //! The generators come from npm and PyPI the first time, and stay beside the
 //! build. Where they are not to be had, the test is left out.
 
-use std::{
-    fs,
-    path::{Path, PathBuf},
-    process::Command,
-    time::Duration,
-};
+use std::{fs, path::Path, process::Command, time::Duration};
 
 use plenary_cli::{
     client::{credentials::Credentials, remote::Remote},
     problem::Problem,
 };
 use plenary_rpc::client::ClientError;
-use plenary_tests::{schema::difference, skip::skip};
+use plenary_tests::{others::Registry, schema::difference};
 use serde_json::{Map, Value};
 
 use crate::{Demo, alone, state, text};
@@ -27,20 +22,6 @@ const SAID: &str = "D1.1 transmitted, organization.register final\n";
 /// How many calls hypothesis makes of the document: a few of each method.
 const CALLS: &str = "1440";
 
-/// How npm installs what `package.json` lists, and runs nothing of it.
-pub(crate) const NPM: (&str, &[&str]) = ("npm", &["install", "--ignore-scripts", "--no-audit", "--no-fund"]);
-
-/// A folder with those `scripts` of `tests`, where the tools are installed.
-pub(crate) fn place(scripts: &str, name: &str) -> PathBuf {
-    let place = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    fs::create_dir_all(&place).unwrap();
-    for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests").join(scripts)).unwrap() {
-        let file = file.unwrap();
-        fs::copy(file.path(), place.join(file.file_name())).unwrap();
-    }
-    place
-}
-
 /// Runs a tool in `place` that must succeed; what it prints.
 fn must(place: &Path, program: &str, args: &[&str]) -> String {
     let output = Command::new(program).args(args).current_dir(place).output().unwrap();
@@ -48,28 +29,8 @@ fn must(place: &Path, program: &str, args: &[&str]) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// Installs tools in `place`, unless that was done for the same list of them.
-pub(crate) fn install(place: &Path, list: &str, steps: &[(&str, &[&str])]) -> bool {
-    let (wanted, done) = (fs::read(place.join(list)).unwrap(), place.join("installed"));
-    if fs::read(&done).is_ok_and(|done| done == wanted) {
-        return true;
-    }
-    let runs = |(program, args): &(&str, &[&str])| {
-        Command::new(program).args(*args).current_dir(place).output().is_ok_and(|output| output.status.success())
-    };
-    if !steps.iter().all(runs) {
-        skip(&format!("what {list} names is not to be had"));
-        return false;
-    }
-    fs::write(done, wanted).unwrap();
-    true
-}
-
 fn typescript(demo: &Demo, document: &str, key: &str) {
-    let place = place("clients", "clients-npm");
-    if !install(&place, "package.json", &[NPM]) {
-        return;
-    }
+    let Some(place) = Registry::Npm.install(env!("CARGO_TARGET_TMPDIR"), "clients") else { return };
     fs::write(place.join("openrpc.json"), document).unwrap();
     let methods: Value = serde_json::from_str(document).unwrap();
     let count = methods["methods"].as_array().unwrap().len();
@@ -77,7 +38,8 @@ fn typescript(demo: &Demo, document: &str, key: &str) {
     let generate =
         ["generate", "-t", "client", "-l", "typescript", "-n", "plenary", "-d", "openrpc.json", "-o", "made"];
     must(&place, "node_modules/.bin/open-rpc-generator", &generate);
-    must(&place, "node_modules/.bin/tsc", &["--skipLibCheck", "-p", "made/client/typescript"]);
+    let compile = ["--skipLibCheck", "--rootDir", "made/client/typescript/src", "-p", "made/client/typescript"];
+    must(&place, "node_modules/.bin/tsc", &compile);
     let client = place.join("made/client/typescript/build/index.js");
     let port = demo.url.rsplit(':').next().unwrap();
     let said = must(&place, "node", &["use.mjs", client.to_str().unwrap(), port, key, "synthetic-npm"]);
@@ -85,12 +47,7 @@ fn typescript(demo: &Demo, document: &str, key: &str) {
 }
 
 fn python(demo: &Demo, key: &str) {
-    let place = place("clients", "clients-pypi");
-    let pip = ["-m", "pip", "install", "--retries", "1", "--timeout", "20", "-r", "requirements.txt"];
-    let steps: [(&str, &[&str]); 2] = [("python3", &["-m", "venv", "tools"]), ("tools/bin/python", &pip)];
-    if !install(&place, "requirements.txt", &steps) {
-        return;
-    }
+    let Some(place) = Registry::PyPi.install(env!("CARGO_TARGET_TMPDIR"), "clients") else { return };
     let url = format!("{}/rpc", demo.url);
     must(&place, "tools/bin/orpc", &["python", &url, "made"]);
     fs::copy(place.join("use.py"), place.join("made/python/plenary-http-client/use.py")).unwrap();

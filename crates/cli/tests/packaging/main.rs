@@ -7,6 +7,7 @@
 mod compiler;
 mod deb;
 mod demonstration;
+mod nodejs;
 mod runner;
 
 use std::{

@@ -19,14 +19,10 @@ use std::{
 };
 
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use plenary_tests::{chromium::Chromium, markup::Markup, walk::Walk};
+use plenary_tests::{chromium::Chromium, markup::Markup, others::Registry, walk::Walk};
 use serde_json::{Value, json};
 
-use crate::{
-    Demo, alone,
-    clients::{NPM, install, place},
-    text,
-};
+use crate::{Demo, alone, text};
 
 /// What finds out what is wrong with a page that is open.
 const LOOK: &str = include_str!("../../../../tests/pages/look.js");
@@ -182,10 +178,9 @@ struct Tools {
 impl Tools {
     /// The programs, if they are to be had.
     fn install() -> Option<Self> {
-        let place = place("pages", "pages");
+        let place = Registry::Npm.install(env!("CARGO_TARGET_TMPDIR"), "pages")?;
         let read = |path: &str| fs::read_to_string(place.join("node_modules").join(path)).unwrap();
-        install(&place, "package.json", &[NPM])
-            .then(|| Self { axe: read("axe-core/axe.min.js"), reader: read("jsqr/dist/jsQR.js") })
+        Some(Self { axe: read("axe-core/axe.min.js"), reader: read("jsqr/dist/jsQR.js") })
     }
 }
 

@@ -168,7 +168,7 @@ impl PasskeySignature {
 
     fn armour(&self) -> String {
         // Anybody can turn S into its negative, which verifies too.
-        let (r, s) = self.signature.normalize_s().unwrap_or(self.signature).split_bytes();
+        let (r, s) = self.signature.normalize_s().split_bytes();
         let numbers = strings(&[SIGNATURE_KIND.as_bytes(), &strings(&[&integer(&r), &integer(&s)])]);
         let asked = strings(&[self.origin.as_bytes(), self.client_data.as_bytes(), b""]);
         let inner = [&numbers[..], &self.trailer, &asked].concat();

@@ -85,7 +85,7 @@ impl Attestations {
             self.settled.insert(manifest);
             return Ok(None);
         }
-        Ok(Some(pending).filter(|_| is_whole()))
+        Ok(is_whole().then_some(pending))
     }
 
     /// What is to be attested now that what `record` redacted is destroyed.

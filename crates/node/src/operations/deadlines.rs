@@ -73,7 +73,7 @@ impl OpenWork {
             // A participant who sends nothing or stays away has missed nothing.
             self.comes("contributions", calendar, Some(meeting.contributions.instant.0));
             self.comes("registration", calendar, meeting.registration.as_ref().map(|due| due.instant.0));
-            self.owes("meeting", calendar, Some(meeting.starts_at.0).filter(|_| meeting.opened.is_none()));
+            self.owes("meeting", calendar, meeting.opened.is_none().then_some(meeting.starts_at.0));
         }
         for deliverable in all::<Deliverable>(reader, group)? {
             let call = deliverable.call.filter(|call| call.standing == "open");

@@ -16,7 +16,11 @@ use tokio::{
 };
 use tokio_rustls::{
     TlsConnector,
-    rustls::{ClientConfig, RootCertStore, crypto::ring, pki_types::ServerName},
+    rustls::{
+        ClientConfig, RootCertStore,
+        crypto::{CryptoProvider, ring},
+        pki_types::ServerName,
+    },
 };
 
 /// Where a node is.
@@ -82,7 +86,7 @@ impl Address {
     {
         let untrusted = |error: &dyn fmt::Display| ConnectError::Untrusted(error.to_string());
         let name = ServerName::try_from(self.bare_host().to_owned()).map_err(|error| untrusted(&error))?;
-        let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let config = ClientConfig::builder_with_provider(provider())
             .with_safe_default_protocol_versions()
             .map_err(|error| untrusted(&error))?
             .with_root_certificates(roots)
@@ -128,6 +132,12 @@ where
     // It ends with the sender, and what breaks it the sender tells.
     tokio::spawn(connection);
     Ok(sender)
+}
+
+/// The cryptography of TLS.
+#[expect(deprecated, reason = "the provider with post-quantum keys would add a large C library to every build")]
+fn provider() -> Arc<CryptoProvider> {
+    Arc::new(ring::default_provider())
 }
 
 #[cfg(test)]
@@ -182,7 +192,7 @@ mod tests {
     #[tokio::test]
     async fn a_server_without_a_trusted_certificate_is_not_called() {
         let (certificate, key) = certificate();
-        let server = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()));
+        let server = ServerConfig::builder_with_provider(provider());
         let server = server.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
         let server = server.with_single_cert(vec![certificate.clone()], key).unwrap();
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();

@@ -320,7 +320,7 @@ fn in_the_way(deliverable: &state::Deliverable, lookup: &Lookup<'_>) -> Result<V
         | DeliverableStanding::Returned
         | DeliverableStanding::Discontinued => Vec::new(),
     };
-    let citations = terms::citations(lookup.view, Some(lookup.group).filter(|_| !refusals.is_empty()))?;
+    let citations = terms::citations(lookup.view, (!refusals.is_empty()).then_some(lookup.group))?;
     Ok(refusals.into_iter().map(|refusal| refusal.cited(&citations).into()).collect())
 }
 

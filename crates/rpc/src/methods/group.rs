@@ -209,7 +209,7 @@ fn list(view: &dyn View, arguments: &Arguments) -> Result<Page<Group>, Fault> {
     let last = found.last().map(|(name, _)| name.to_string());
     let mut items = Vec::new();
     for (name, found) in found {
-        let group = Some(found.state).filter(|_| found.slot.index < cursor.slots).and_then(state::Group::take);
+        let group = (found.slot.index < cursor.slots).then_some(found.state).and_then(state::Group::take);
         items.extend(group.map(|group| describe(view, &name, group)).transpose()?);
     }
     Ok(cursor.page(items, last.filter(|_| more), SCOPE))

@@ -48,7 +48,7 @@ fn pymerkle_and_scitt_cose_take_our_proofs() {
     let place = tempfile::tempdir().unwrap();
     let given = place.path().join("proofs.json");
     fs::write(&given, proofs().to_string()).unwrap();
-    let Some(checked) = others::run("merkle.py", &[given]) else { return };
+    let Some(checked) = others::run(env!("CARGO_TARGET_TMPDIR"), "merkle.py", &[given]) else { return };
     assert_eq!(checked, (SIZE * (SIZE + 1)).to_string());
 }
 
@@ -64,7 +64,7 @@ fn sigstore_scitt_cose_and_pymerkle_take_our_receipts() {
     let receipts = receipts();
     assert!(receipts.len() > 10);
     for script in ["receipts.py", "receipts.cjs"] {
-        let Some(checked) = others::run(script, &receipts) else { continue };
+        let Some(checked) = others::run(env!("CARGO_TARGET_TMPDIR"), script, &receipts) else { continue };
         assert_eq!(checked, receipts.len().to_string(), "{script}");
     }
 }

@@ -158,7 +158,7 @@ fn files() -> Vec<Vector> {
         (
             "file-size-of-another-document",
             10,
-            format!("{{\"document\":{{\"bytes\":34}},\"documents\":[{}]}}", &good.replace("\"bytes\":34,", "")),
+            format!("{{\"document\":{{\"bytes\":34}},\"documents\":[{}]}}", good.replace("\"bytes\":34,", "")),
         ),
         ("honest-file-named-in-a-list-of-lists", 0, format!("{{\"documents\":[[{good}]]}}")),
         ("file-named-with-another-spelling", 10, format!("{{\"document\":{}}}", good.replace("sha256:", "SHA256:"))),

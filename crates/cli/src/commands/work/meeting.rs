@@ -115,7 +115,7 @@ fn more(meeting: &Meeting) -> Vec<Fact> {
         Some(time) => format!("revision {}, approved {time}", it.revision),
         None => format!("revision {}, not approved yet", it.revision),
     });
-    let some = |count: Number| Some(count.to_string()).filter(|_| count.0 > 0);
+    let some = |count: Number| (count.0 > 0).then(|| count.to_string());
     vec![
         ("place", meeting.place.clone()),
         ("cancelled", cancelled),

@@ -47,7 +47,9 @@ impl Mail {
             subject: mail.subject().unwrap().to_owned(),
             text: mail.body_text(0).unwrap().replace("\r\n", "\n"),
             unsubscribe: mail
-                .header_raw("List-Unsubscribe")
+                .headers()
+                .get("List-Unsubscribe")
+                .and_then(|header| str::from_utf8(header.raw_value()).ok())
                 .unwrap_or_default()
                 .trim()
                 .trim_matches(['<', '>'])

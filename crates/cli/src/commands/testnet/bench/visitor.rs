@@ -49,7 +49,7 @@ impl<'a> Visitor<'a> {
     pub fn of(member: &'a Member, role: &'static str) -> Result<Self, Problem> {
         let secret = Digest::of_parts(&[b"passkey", member.key.as_bytes()]);
         let secret = SigningKey::from_slice(secret.as_bytes()).map_err(|_| UNSIGNED)?;
-        let key = Passkey::new(secret.verifying_key().to_encoded_point(false).as_bytes(), HOST);
+        let key = Passkey::new(secret.verifying_key().to_sec1_point(false).as_bytes(), HOST);
         Ok(Self { member, role, secret, key: key.ok_or(UNSIGNED)?.into() })
     }
 
