@@ -211,7 +211,7 @@ impl Rebuilding<'_> {
     fn folder(&mut self, inode: u64, target: &Path) {
         fs::create_dir(target).unwrap();
         let synced = self.disk.listing(inode);
-        let last = self.places.get(&inode).map(|place| live(place)).unwrap_or_default();
+        let last = self.places.get(&inode).map_or_default(|place| live(place));
         let mut replacing = last.iter().filter(|(name, item)| synced.get(*name).is_some_and(|old| old != *item));
         if replacing.any(|(_, item)| self.has_last_name(item)) {
             let new = last.iter().filter(|(name, _)| !synced.contains_key(*name)).map(|(_, item)| item.inode);

@@ -1,7 +1,5 @@
 //! A ledger in memory: the rules execute its records, and its validators sign its heads.
 
-use std::convert::Infallible;
-
 use plenary_core::{
     block::TreeHead,
     checkpoint::{self, Checkpoint, Cosignature, LogSignature},
@@ -217,9 +215,9 @@ impl Ledger {
 }
 
 impl Chains for Ledger {
-    type Error = Infallible;
+    type Error = !;
 
-    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, Infallible> {
+    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, !> {
         let names = |(index, entry): &(u64, &Vec<u8>)| match index {
             0 => founding_subjects(self.ledger.founding()).contains(subject),
             _ => subjects(entry).contains(subject),
@@ -227,7 +225,7 @@ impl Chains for Ledger {
         Ok((0..).zip(&self.memory.entries).filter(names).map(|(index, _)| index).collect())
     }
 
-    fn entry(&self, index: u64) -> Result<Vec<u8>, Infallible> {
+    fn entry(&self, index: u64) -> Result<Vec<u8>, !> {
         Ok(self.memory.entries[usize::try_from(index).unwrap()].clone())
     }
 }
@@ -235,5 +233,5 @@ impl Chains for Ledger {
 /// The subjects that an entry is about: none for a seal.
 pub fn subjects(entry: &[u8]) -> Vec<Subject> {
     let outcome = RecordEntry::split(entry).and_then(|entry| Outcome::from_line(entry.outcome).ok());
-    outcome.map(|outcome| outcome.subjects).unwrap_or_default()
+    outcome.map_or_default(|outcome| outcome.subjects)
 }

@@ -1,6 +1,8 @@
 //! A ledger whose rules change, before a program that has the next edition and one that lacks it.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 
+use std::assert_matches;
+
 use plenary_core::{block::Block, hash::Digest, record::VerifiedRecord};
 use plenary_procedure::{
     execute::{self, ExecuteError, memory::Memory},
@@ -60,7 +62,7 @@ fn a_program_that_lacks_an_edition_stops_before_a_fork() {
             Err(ExecuteError::Edition(found)) => {
                 assert_eq!(found, missing);
                 let own = execute::propose(&older, &behind, proposer, now, &[&record]);
-                assert!(matches!(own, Err(ExecuteError::Edition(_))), "{own:?}");
+                assert_matches!(own, Err(ExecuteError::Edition(_)));
                 break;
             }
             Err(error) => panic!("{error}"),
@@ -88,7 +90,7 @@ fn records_are_replayed_by_the_edition_that_judged_them() {
     let mut older = Replay::found(&ledger.ledger.clone().judged_up_to(Edition::One));
     let taken = entries.iter().take_while(|entry| older.take(entry).is_ok()).count();
     assert_eq!(taken, 5);
-    assert!(matches!(older.take(entries[5]), Err(ReplayError::Edition(missing)) if missing.number == 2));
+    assert_matches!(older.take(entries[5]), Err(ReplayError::Edition(missing)) if missing.number == 2);
 }
 
 /// The secretariat alone could otherwise give itself the keys of a quorum of the operators.

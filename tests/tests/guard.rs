@@ -6,7 +6,7 @@
 //! that it had missed, and would vote for it.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a failing test may panic")]
 
-use std::sync::Arc;
+use std::{assert_matches, sync::Arc};
 
 use plenary_consensus::{
     Clock, Config, Effect, Input, Message, Proposal, ProposalHead, Replica, Round, Signature, Start, Step, Timeouts,
@@ -160,5 +160,5 @@ fn a_crash_makes_no_validator_contradict_itself() {
 #[test]
 fn without_the_guard_a_crash_does() {
     let found = Scene::new().play(false);
-    assert!(matches!(found, Err(Violation::DoubleSign(..))), "{found:?}");
+    assert_matches!(found, Err(Violation::DoubleSign(..)));
 }

@@ -122,7 +122,7 @@ fn irreplaceable(path: &Path) -> Option<&'static str> {
         return Some("a validator's journal");
     }
     file.take(64).read_to_end(&mut beginning).ok()?;
-    let beginning = beginning.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&beginning);
+    let beginning = beginning.trim_prefix("\u{feff}".as_bytes());
     PRECIOUS.into_iter().find(|(mark, _)| beginning.starts_with(mark)).map(|(_, kind)| kind)
 }
 
@@ -155,6 +155,8 @@ pub fn write_own(files: &[(PathBuf, Vec<u8>)]) -> Result<(), Problem> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use ed25519_dalek::SigningKey;
     use plenary_consensus::journal::{self, Owner};
     use plenary_core::{Digest, ValidatorKey};
@@ -238,7 +240,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let files = ["name", "email"].map(|name| (folder.path().join(name), b"new".to_vec()));
         fs::write(&files[1].0, "earlier").unwrap();
-        assert!(matches!(write_own(&files), Err(Problem::FileExists { .. })));
+        assert_matches!(write_own(&files), Err(Problem::FileExists { .. }));
         assert!(!files[0].0.exists());
         assert_eq!(fs::read(&files[1].0).unwrap(), b"earlier");
     }

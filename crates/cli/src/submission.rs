@@ -253,7 +253,7 @@ pub fn submit(
     let printed = printed.and_then(|()| screen.show(&recorded(&line)));
     // The receipt may not be there yet, and the files need not wait for it.
     let sent = transfer::put_named(file.record(), session, screen);
-    let number = line.number.as_deref().map(plain).unwrap_or_default();
+    let number = line.number.as_deref().map_or_default(plain);
     let saved = save_receipt(session, screen, (file.id(), Some(&Claim::Recorded(Box::new(line)))), &folder);
     if let (Err(_), Err(problem)) = (&sent, &saved) {
         screen.say(&problem.message());

@@ -417,7 +417,7 @@ impl Handler<'_, '_> {
         let known = signers.iter().all(|signer| self.set.ours().contains(signer));
         let enough = needed <= signers.len();
         let valid = known && enough && votes.iter().all(|vote| self.signing.signatures.verify_vote(vote));
-        Ok(resume.resume_with(valid.then_some(()).ok_or(CertificateError::VerificationError(None))))
+        Ok(resume.resume_with(valid.ok_or(CertificateError::VerificationError(None))))
     }
 
     /// The journal entry for `input`, unless the journal holds it already.

@@ -261,6 +261,8 @@ impl fmt::Debug for Disclosure {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     /// Five rows of field, value and commitment, which Python's `hmac` computed; see the file.
@@ -323,7 +325,7 @@ mod tests {
         others[3].value = "zoe@example.org".to_owned();
         others[4].salt.0[31] ^= 1;
         for other in others {
-            assert!(matches!(other.check(&commitment), Err(CommitmentError::DoesNotOpen { .. })), "{other:?}");
+            assert_matches!(other.check(&commitment), Err(CommitmentError::DoesNotOpen { .. }), "{other:?}");
         }
     }
 

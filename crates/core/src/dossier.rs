@@ -453,6 +453,8 @@ fn write_about(about: &About, version: u64) -> Result<Vec<u8>, JsonError> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn dossier() -> Dossier<'static> {
@@ -548,7 +550,7 @@ mod tests {
         let check = |name: &str, content: &str| {
             let mut files = files();
             assert!(files.insert(name.to_owned(), content.as_bytes().to_vec()).is_some(), "{name}");
-            assert!(matches!(read(&files), Err(DossierError::Form { name: found, .. }) if found == name), "{content}");
+            assert_matches!(read(&files), Err(DossierError::Form { name: found, .. }) if found == name, "{content}");
         };
         let hash = note::write_base64(&Digest::ZERO);
         check("about", "{}\n");

@@ -233,7 +233,7 @@ impl Continuation {
                 ("size", before.size.into()),
             ])
         });
-        let founding = String::from_utf8_lossy(&self.founding.to_line()?).into_owned();
+        let founding = String::from_utf8_lossy_owned(self.founding.to_line()?);
         let continues = object([("founding", founding.into()), ("ledgers", ledgers.collect())]);
         let mut line = genesis.to_object();
         line.extend([("continues".to_owned(), continues), ("v".to_owned(), 2.into())]);

@@ -227,6 +227,8 @@ pub fn check_text(text: &str) -> Result<(), JsonError> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn check(line: &str, expected: Result<(), JsonError>) {
@@ -274,9 +276,9 @@ mod tests {
         let long = format!("{{\"a\":\"{}\"}}\n", "x".repeat(256 - 9));
         check(&long, Ok(()));
         check(&long.replace('x', "é"), Err(JsonError::TooLong { found: 503, limit: 256 }));
-        assert!(matches!(read_line(b"{}", 256), Err(JsonError::Syntax(_))));
-        assert!(matches!(read_line(b"[]\n", 256), Err(JsonError::Syntax(_))));
-        assert!(matches!(read_line(b"{\"a\":\xff}\n", 256), Err(JsonError::Syntax(_))));
-        assert!(matches!(read_line(b"", 256), Err(JsonError::Syntax(_))));
+        assert_matches!(read_line(b"{}", 256), Err(JsonError::Syntax(_)));
+        assert_matches!(read_line(b"[]\n", 256), Err(JsonError::Syntax(_)));
+        assert_matches!(read_line(b"{\"a\":\xff}\n", 256), Err(JsonError::Syntax(_)));
+        assert_matches!(read_line(b"", 256), Err(JsonError::Syntax(_)));
     }
 }

@@ -34,10 +34,10 @@
 //! let path = inclusion_path(&tree, 4, tree.size())?;
 //! assert_eq!(path.len(), 3);
 //! assert_eq!(verify_inclusion(leaf_hash(b"e"), 4, &tree.head()?, &path), Ok(()));
-//! # Ok::<(), plenary_core::merkle::TreeError<std::convert::Infallible>>(())
+//! # Ok::<(), plenary_core::merkle::TreeError<!>>(())
 //! ```
 
-use std::{collections::BTreeMap, convert::Infallible};
+use std::collections::BTreeMap;
 
 use thiserror::Error;
 
@@ -276,7 +276,7 @@ impl<N: TreeNodes + ?Sized> TreeNodes for &N {
 }
 
 impl TreeNodes for Nodes {
-    type Error = Infallible;
+    type Error = !;
 
     fn node(&self, level: u8, index: u64) -> Result<Option<Digest>, Self::Error> {
         Ok(self.get(&NodeId { level, index }).copied())

@@ -322,6 +322,8 @@ pub fn sign(secret: &SigningKey, message: &[u8], namespace: &'static str) -> Res
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     const NAMESPACE: &str = "plenary-record";
@@ -339,7 +341,7 @@ mod tests {
         let invalid = Err(SignatureError::Invalid(MemberKey::of(&secret())));
         assert_eq!(signature.verify(b"two\n", NAMESPACE), invalid);
         assert_eq!(signature.verify(b"one\n", "plenary-read"), invalid);
-        assert!(matches!(Signature::parse(&armour, "plenary-read"), Err(SignatureError::Namespace { .. })));
+        assert_matches!(Signature::parse(&armour, "plenary-read"), Err(SignatureError::Namespace { .. }));
     }
 
     #[test]

@@ -148,7 +148,6 @@ impl fmt::Display for Tile {
 
 #[cfg(test)]
 mod tests {
-    use std::convert::Infallible;
 
     use super::*;
 
@@ -208,8 +207,7 @@ mod tests {
 
     #[test]
     fn entries_are_read_as_they_were_written() {
-        let entry =
-            |index: u64| Ok::<_, Infallible>((index < 300).then(|| vec![b'x'; usize::try_from(index).unwrap()]));
+        let entry = |index: u64| Ok::<_, !>((index < 300).then(|| vec![b'x'; usize::try_from(index).unwrap()]));
         let mut read = Vec::new();
         for tile in Tile::entries(300) {
             let bytes = tile.content(|_, _| Ok(None), entry).unwrap().unwrap();
@@ -228,7 +226,7 @@ mod tests {
         let content = |path: &str, size: u64| {
             let node = |level, index| Ok((level == 8 && index < size).then(|| Digest::of(&[level])));
             let entry = |index| Ok((index < size).then(|| vec![b'x'; 258]));
-            Tile::parse(path).unwrap().content::<Infallible>(node, entry).unwrap()
+            Tile::parse(path).unwrap().content::<!>(node, entry).unwrap()
         };
         assert_eq!(content("tile/1/000.p/2", 2), Some(Digest::of(&[8]).as_bytes().repeat(2)));
         assert_eq!(content("tile/1/000.p/2", 1), None);

@@ -97,6 +97,8 @@ impl Quoted<'_> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::{
         block::Height,
@@ -152,10 +154,10 @@ mod tests {
         assert_eq!(verify(&texts(0), 1), Err(other));
         let [checkpoint, seal, place] = texts(0);
         let [_, other_seal, _] = texts(1);
-        assert!(matches!(verify(&[checkpoint.clone(), other_seal, place.clone()], 1), Err(TipError::Proof(_))));
+        assert_matches!(verify(&[checkpoint.clone(), other_seal, place.clone()], 1), Err(TipError::Proof(_)));
         let first = place.replace("index 2", "index 1");
         assert_eq!(verify(&[checkpoint.clone(), seal.clone(), first], 0), Err(TipError::NotLast { index: 1, size: 3 }));
         let few = checkpoint.lines().take(7).map(|line| format!("{line}\n")).collect();
-        assert!(matches!(verify(&[few, seal, place], 0), Err(TipError::Checkpoint(CheckpointError::Quorum { .. }))));
+        assert_matches!(verify(&[few, seal, place], 0), Err(TipError::Checkpoint(CheckpointError::Quorum { .. })));
     }
 }

@@ -24,7 +24,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
 
 /// The words and what they mean: the rows of the table, without its head.
 fn glossary() -> Vec<(&'static str, String)> {
-    let rows = GLOSSARY.lines().filter_map(|line| line.strip_prefix("| ")?.strip_suffix(" |")?.split_once(" | "));
+    let rows = GLOSSARY.lines().filter_map(|line| line.strip_circumfix("| ", " |")?.split_once(" | "));
     rows.skip(2).map(|(word, meaning)| (word, meaning.replace('`', ""))).collect()
 }
 

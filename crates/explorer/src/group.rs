@@ -119,7 +119,7 @@ fn officers(request: &PageRequest<'_>, names: &Names<'_>) -> Result<Vec<Officer>
 
 fn terms(request: &PageRequest<'_>, id: Hash) -> Result<Option<TermsOfReference>, PageError> {
     let Some(record) = request.record(id)? else { return Ok(None) };
-    let text = |field: &str| record.body.get(field).map(written).unwrap_or_default();
+    let text = |field: &str| record.body.get(field).map_or_default(written);
     let numbers = record.body.get("parameters").and_then(|parameters| parameters.as_object());
     let numbers = numbers.into_iter().flatten().map(|(name, value)| (format::title(name), written(value)));
     Ok(Some(TermsOfReference {

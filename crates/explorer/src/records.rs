@@ -23,7 +23,7 @@ struct Records {
 /// The parameter that names the subject, if the address does.
 pub(crate) fn of_subject(request: &PageRequest<'_>) -> Params {
     let subject = request.address.parameters.subject.as_deref();
-    subject.map(|subject| params([("subject", subject.into())])).unwrap_or_default()
+    subject.map_or_default(|subject| params([("subject", subject.into())]))
 }
 
 /// A page of the records.

@@ -28,7 +28,7 @@ impl Registered for Decision {
     const WORDS: (&'static str, &'static str) = ("decision", "Decisions");
 
     fn entry(self, _: &PageRequest<'_>) -> Entry {
-        let meeting = self.meeting.map(|meeting| format!(", at meeting {meeting}")).unwrap_or_default();
+        let meeting = self.meeting.map_or_default(|meeting| format!(", at meeting {meeting}"));
         let detail = format!("Decided by the {}{meeting}", format::plain(&self.by));
         Entry { id: self.id, title: self.title, standing: self.basis, detail, offers: Vec::new() }
     }
@@ -65,8 +65,7 @@ impl Registered for Liaison {
             (is("open"), Act::LIAISON_CLOSE),
         ];
         let offers = offer::when(request, &format!("liaison={0}&reply_to={0}", self.id), &acts);
-        let reply =
-            self.reply_by.map(|day| format!("; a reply is asked for by {}", format::day(&day))).unwrap_or_default();
+        let reply = self.reply_by.map_or_default(|day| format!("; a reply is asked for by {}", format::day(&day)));
         let detail = format!("{}, for {}{reply}", if has_come { "Incoming" } else { "Outgoing" }, self.purpose);
         Entry { id: self.id, title: self.title, standing: self.standing, detail, offers }
     }
@@ -80,7 +79,7 @@ impl Registered for Proposal {
         let acts =
             [(is_open, Act::WORK_ITEM_ADOPT), (is_open && request.offices.is(&self.by), Act::WORK_ITEM_WITHDRAW)];
         let offers = offer::when(request, &format!("proposal={}&kind={}", self.id, self.kind), &acts);
-        let adopted = self.deliverable.map(|number| format!(", adopted as {number}")).unwrap_or_default();
+        let adopted = self.deliverable.map_or_default(|number| format!(", adopted as {number}"));
         Entry {
             id: self.id,
             title: self.title,

@@ -213,7 +213,7 @@ pub(crate) fn page(request: &PageRequest<'_>, texts: Option<&Arc<Texts>>) -> Res
     // A search goes on among people alone.
     let (mut found, mut read) = (Found::default(), Vec::new());
     if request.address.parameters.cursor.is_none() {
-        found = texts.map(|texts| texts.find(request, &|text| question.has_all(text))).unwrap_or_default();
+        found = texts.map_or_default(|texts| texts.find(request, &|text| question.has_all(text)));
         read = question.titled(texts.map(Arc::as_ref), &found, &mut page)?;
     }
     read.extend(question.people(&mut page)?);

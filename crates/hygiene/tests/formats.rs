@@ -2,7 +2,10 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 
-use std::io::{Cursor, Write as _};
+use std::{
+    assert_matches,
+    io::{Cursor, Write as _},
+};
 
 use flate2::{Compression, write::ZlibEncoder};
 use plenary_hygiene::{
@@ -120,7 +123,7 @@ fn an_office_file_gives_up_its_changes_authors_and_links() {
 
 #[test]
 fn what_cannot_be_unpacked_or_read_is_named() {
-    assert!(matches!(check(b"PK\x03\x04 and nothing more"), Err(CheckError::Damaged(_))));
+    assert_matches!(check(b"PK\x03\x04 and nothing more"), Err(CheckError::Damaged(_)));
     let broken = office(&[("word/document.xml", "<w:p><w:t>anna@example.org</w:q></w:p>")]);
     let kinds: Vec<Kind> = found(&broken).into_iter().map(|(_, kind)| kind).collect();
     assert_eq!(kinds, [Kind::Email, Kind::Unread]);
@@ -210,7 +213,7 @@ fn what_a_pdf_hides_is_named() {
     for file in hidden {
         assert_eq!(kinds(&file), [Kind::Unread], "{}", String::from_utf8_lossy(&file));
     }
-    assert!(matches!(check(b"%PDF-1.7\n1 0 obj << >>\nstream\nabc"), Err(CheckError::Damaged(_))));
+    assert_matches!(check(b"%PDF-1.7\n1 0 obj << >>\nstream\nabc"), Err(CheckError::Damaged(_)));
 }
 
 #[test]

@@ -99,7 +99,7 @@ mod tests {
             ("Congo", ""),
             ("Atlantis", ""),
         ] {
-            assert_eq!(country(cell).map(|it| it.to_string()).unwrap_or_default(), code, "{cell}");
+            assert_eq!(country(cell).map_or_default(|it| it.to_string()), code, "{cell}");
         }
     }
 

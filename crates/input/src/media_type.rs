@@ -26,5 +26,5 @@ pub fn of(file: &Path) -> &'static str {
 /// What a file name of this media type ends with, its dot included; nothing if the type is not a usual one.
 pub fn ending(media_type: &str) -> String {
     let known = TYPES.iter().find(|(_, known)| *known == media_type);
-    known.map(|(ending, _)| format!(".{ending}")).unwrap_or_default()
+    known.map_or_default(|(ending, _)| format!(".{ending}"))
 }

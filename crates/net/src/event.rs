@@ -178,7 +178,7 @@ pub(crate) fn event_queues() -> (EventSenders, Events) {
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
+    use std::{assert_matches, sync::Arc};
 
     use libp2p::PeerId;
     use tokio::sync::Semaphore;
@@ -195,7 +195,7 @@ mod tests {
             senders.messages.of(topic).try_send(Delivery { event, _permit: permit }).unwrap();
         }
         for (next, has_records) in [(Topic::Agreement, true), (Topic::Records, false)] {
-            assert!(matches!(events.next().await, Some(Event::Message { topic, .. }) if topic == next));
+            assert_matches!(events.next().await, Some(Event::Message { topic, .. }) if topic == next);
             assert_eq!(events.has_records(), has_records);
         }
     }

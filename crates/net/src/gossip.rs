@@ -135,7 +135,7 @@ fn config(ledger: Digest, topic: Topic) -> Result<gossipsub::Config, Error> {
 /// An id that neither the author nor a bearer can give to two contents, and
 /// that differs when an author publishes the same content again.
 fn message_id(message: &gossipsub::Message) -> MessageId {
-    let author = message.source.map(|author| author.to_bytes()).unwrap_or_default();
+    let author = message.source.map_or_default(|author| author.to_bytes());
     let number = message.sequence_number.unwrap_or_default().to_be_bytes();
     let digest = Digest::of_parts(&[b"plenary/gossip/v1\n", &author, &number, &message.data]);
     let (short, _) = digest.as_bytes().split_at(20);

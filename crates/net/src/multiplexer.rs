@@ -5,7 +5,6 @@
 //! way it wakes when a stream opens, when the connection ends, and for what its own protocols read.
 
 use std::{
-    convert::Infallible,
     future::{self, Ready, poll_fn},
     io,
     pin::Pin,
@@ -45,8 +44,8 @@ impl UpgradeInfo for Yamux {
 
 impl<C: AsyncRead + AsyncWrite + Send + Unpin + 'static> InboundConnectionUpgrade<C> for Yamux {
     type Output = Multiplexer;
-    type Error = Infallible;
-    type Future = Ready<Result<Multiplexer, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Multiplexer, !>>;
 
     fn upgrade_inbound(self, socket: C, _: Self::Info) -> Self::Future {
         future::ready(Ok(Multiplexer::start(socket, Mode::Server)))
@@ -55,8 +54,8 @@ impl<C: AsyncRead + AsyncWrite + Send + Unpin + 'static> InboundConnectionUpgrad
 
 impl<C: AsyncRead + AsyncWrite + Send + Unpin + 'static> OutboundConnectionUpgrade<C> for Yamux {
     type Output = Multiplexer;
-    type Error = Infallible;
-    type Future = Ready<Result<Multiplexer, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Multiplexer, !>>;
 
     fn upgrade_outbound(self, socket: C, _: Self::Info) -> Self::Future {
         future::ready(Ok(Multiplexer::start(socket, Mode::Client)))

@@ -141,7 +141,7 @@ impl Documents {
         if is_wanted {
             memory.watch(digest, now);
         }
-        let holders = memory.watched.get(digest).map(|(_, holders)| holders.clone()).unwrap_or_default();
+        let holders = memory.watched.get(digest).map_or_default(|(_, holders)| holders.clone());
         drop(memory);
         let schedule = self.shared.schedule();
         let seats = schedule.current.seats.iter();

@@ -360,6 +360,8 @@ fn parent(path: &Path) -> &Path {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use plenary_tests::disk::cut_before_each_sync;
 
     use super::*;
@@ -408,7 +410,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let held = home.lock().unwrap();
-        assert!(matches!(home.lock(), Err(HomeError::Locked { .. })));
+        assert_matches!(home.lock(), Err(HomeError::Locked { .. }));
         let _inherited = held.0.try_clone().unwrap();
         drop(held);
         assert!(home.lock().is_ok());

@@ -197,7 +197,7 @@ impl View for NodeView {
 
     fn block(&self, height: Height) -> Result<Option<BlockView>, ViewError> {
         let Some(outline) = self.outline(height)? else { return Ok(None) };
-        let records = self.read(|view| view.block(height))?.map(|block| block.records).unwrap_or_default();
+        let records = self.read(|view| view.block(height))?.map_or_default(|block| block.records);
         Ok(Some(BlockView { records: records.iter().map(|record| id_of(record)).collect(), ..outline }))
     }
 

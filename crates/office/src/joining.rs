@@ -132,7 +132,7 @@ impl Office {
         let _lock = self.lock();
         match self.stored(pid)? {
             Some(it) if self.participant(&it.group.0, pid)?.is_some() => {
-                self.import(&it.joining.map(|joining| joining.disclosures).unwrap_or_default())?;
+                self.import(&it.joining.map_or_default(|joining| joining.disclosures))?;
             }
             Some(it) if self.view.now() <= it.expires.0 => {
                 return Ok(self.is_admitted(&it)?.then(|| it.record()?.verify().ok()).flatten());

@@ -120,5 +120,5 @@ pub(crate) fn disclosures(lines: &[String]) -> Result<Vec<Disclosure>, OfficeErr
 }
 
 pub(crate) fn line(disclosure: &Disclosure) -> Result<String, OfficeError> {
-    Ok(String::from_utf8_lossy(&disclosure.to_line().map_err(VaultError::Commitment)?).into_owned())
+    Ok(String::from_utf8_lossy_owned(disclosure.to_line().map_err(VaultError::Commitment)?))
 }

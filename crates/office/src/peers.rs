@@ -105,7 +105,7 @@ impl Office {
             None => Question::Decline(invitation.code.clone()),
         };
         let answer = self.ask(peers, &self.group(&invitation.group.0)?.secretariat.0, &question)?;
-        matches!(answer, Answer::Done).then_some(()).ok_or_else(unknown)
+        matches!(answer, Answer::Done).ok_or_else(unknown)
     }
 
     /// Fetches what this vault lacks from the secretariats of its organisation's groups.

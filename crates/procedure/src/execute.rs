@@ -93,7 +93,7 @@ impl Ledger {
 
     /// What another ledger goes on with that continues this one; `last` says up to where.
     pub fn continuation(&self, last: Predecessor) -> Continuation {
-        let before = self.continues().map(|continuation| continuation.ledgers.clone()).unwrap_or_default();
+        let before = self.continues().map_or_default(|continuation| continuation.ledgers.clone());
         Continuation { founding: self.founding().clone(), ledgers: before.into_iter().chain([last]).collect() }
     }
 
@@ -329,7 +329,7 @@ const fn bytes_max(edition: Edition) -> usize {
 }
 
 /// The genesis block: the genesis line and a seal.
-pub fn genesis(ledger: &Ledger) -> Result<Delta, ExecuteError<std::convert::Infallible>> {
+pub fn genesis(ledger: &Ledger) -> Result<Delta, ExecuteError<!>> {
     let genesis = ledger.founding();
     let empty = TreeHead { size: 0, root: Digest::of(b"") };
     let before = Head {
@@ -544,7 +544,7 @@ fn difference(found: &Header, expected: &Header) -> Option<&'static str> {
 struct Nothing(Head);
 
 impl Base for Nothing {
-    type Error = std::convert::Infallible;
+    type Error = !;
 
     fn head(&self) -> Head {
         self.0

@@ -210,7 +210,7 @@ fn written(value: &Value) -> String {
 
 fn lower_first(says: &str) -> String {
     let mut letters = says.chars();
-    let first = letters.next().map(|letter| letter.to_lowercase().to_string()).unwrap_or_default();
+    let first = letters.next().map_or_default(|letter| letter.to_lowercase().to_string());
     first + letters.as_str()
 }
 

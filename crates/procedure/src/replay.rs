@@ -12,7 +12,6 @@
 use std::{
     cell::RefCell,
     collections::{BTreeMap, BTreeSet},
-    convert::Infallible,
 };
 
 use plenary_core::{Digest, Genesis, Height, Moment, Outcome, RecordEntry, RecordError, RecordFile, Subject};
@@ -128,7 +127,7 @@ impl Replay {
             match apply::apply(&file, &context, self) {
                 Ok(applied) => Ok(applied),
                 Err(ApplyError::Refused(refusal)) => Err(refusal),
-                Err(ApplyError::View(never)) => match never {},
+                Err(ApplyError::View(never)) => never,
             }
         };
         let mut asked = self.asked.take();
@@ -175,18 +174,18 @@ impl Replay {
 }
 
 impl View for Replay {
-    type Error = Infallible;
+    type Error = !;
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         self.asked.borrow_mut().insert(subject.clone());
         Ok(self.states.get(subject).cloned())
     }
 
-    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, !> {
         Ok(self.entries.get(record).cloned())
     }
 
-    fn chain_length(&self, subject: &Subject) -> Result<u64, Infallible> {
+    fn chain_length(&self, subject: &Subject) -> Result<u64, !> {
         Ok(self.lengths.get(subject).copied().unwrap_or_default())
     }
 }

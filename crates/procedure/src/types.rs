@@ -119,7 +119,7 @@ impl RecordType {
 
     /// The JSON schema of its bodies, with all that it refers to.
     pub fn schema(self) -> Value {
-        find(self.as_str()).map(|definition| (definition.schema)().to_value()).unwrap_or_default()
+        find(self.as_str()).map_or_default(|definition| (definition.schema)().to_value())
     }
 }
 

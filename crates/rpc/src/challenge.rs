@@ -345,7 +345,7 @@ impl Challenges {
             return Err(AuthenticationError::Expired);
         }
         let until = |first: Option<&Challenge>| AuthenticationError::TooMany {
-            wait_ms: first.map(end_of).unwrap_or_default().saturating_sub(now),
+            wait_ms: first.map_or_default(end_of).saturating_sub(now),
         };
         if limits::READERS_MAX <= used.len() && !used.contains_key(&key) {
             return Err(until(used.values().filter_map(BTreeSet::first).min()));

@@ -465,7 +465,7 @@ impl ContentRange {
 /// It is kept in no cache, since it may have to be erased.
 fn describe_file(headers: &mut HeaderMap, document: &Document, length: u64) {
     let digest = BASE64_STANDARD.encode(document.digest.0.as_bytes());
-    let name = document.name.as_ref().map_or_else(String::new, |name| {
+    let name = document.name.as_ref().map_or_default(|name| {
         let encode = |byte: u8| {
             if byte.is_ascii_alphanumeric() || b"-._".contains(&byte) {
                 char::from(byte).to_string()

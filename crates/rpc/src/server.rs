@@ -191,7 +191,7 @@ async fn attend(connection: Connection, guard: Guard, client: IpAddr, quota: Sen
         async move {
             let refuse = |fault| response::refuse_at(&path, response::status_of(&fault), fault);
             let answer = common.quota.hold(answer.await).unwrap_or_else(refuse);
-            Ok::<_, std::convert::Infallible>(ResponseBody::of(answer, idle))
+            Ok::<_, !>(ResponseBody::of(answer, idle))
         }
     });
     let mut served = std::pin::pin!(

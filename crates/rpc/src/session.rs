@@ -83,7 +83,7 @@ impl Sessions {
     pub fn origin(&self, headers: &HeaderMap) -> String {
         self.public_origin.clone().unwrap_or_else(|| {
             let port = text(headers, "host").and_then(|host| host.rsplit_once(':')?.1.parse::<u16>().ok());
-            format!("http://{LOCALHOST}{}", port.map(|port| format!(":{port}")).unwrap_or_default())
+            format!("http://{LOCALHOST}{}", port.map_or_default(|port| format!(":{port}")))
         })
     }
 

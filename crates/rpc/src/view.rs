@@ -410,7 +410,7 @@ pub trait View: Send + Sync + 'static {
 
     /// The time by the node's clock; a view without one has that of the last block.
     fn now(&self) -> Moment {
-        self.head().map(|head| head.time).unwrap_or_default()
+        self.head().map_or_default(|head| head.time)
     }
 
     /// What the node says of itself.

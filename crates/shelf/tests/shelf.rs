@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 
 use std::{
+    assert_matches,
     collections::BTreeMap,
     fs,
     path::Path,
@@ -80,10 +81,10 @@ fn what_was_cut_off_is_gone_on_with_also_after_a_restart() {
     std::mem::forget(arrival);
     let shelf = open(folder.path());
     assert_eq!((shelf.begun(&digest), shelf.size(&digest), shelf.bytes()), (4, None, 4));
-    assert!(matches!(shelf.arrive(&digest, 7, 3), Err(ShelfError::Gap { begun: 4 })));
+    assert_matches!(shelf.arrive(&digest, 7, 3), Err(ShelfError::Gap { begun: 4 }));
     let mut arrival = shelf.arrive(&digest, 7, 4).unwrap();
     // Whoever goes on does so alone, and whoever begins anew is not disturbed.
-    assert!(matches!(shelf.arrive(&digest, 7, 4), Err(ShelfError::Gap { begun: 0 })));
+    assert_matches!(shelf.arrive(&digest, 7, 4), Err(ShelfError::Gap { begun: 0 }));
     drop(shelf.arrive(&digest, 7, 0).unwrap());
     arrival.write(b"two").unwrap();
     arrival.finish().unwrap();
@@ -99,9 +100,9 @@ fn wrong_bytes_leave_nothing() {
     let mut arrival = shelf.arrive(&digest, 5, 0).unwrap();
     arrival.write(b"wrong").unwrap();
     let found = Digest::of(b"wrong");
-    assert!(matches!(arrival.finish(), Err(ShelfError::Differs { found: differs }) if differs == found));
+    assert_matches!(arrival.finish(), Err(ShelfError::Differs { found: differs }) if differs == found);
     let mut arrival = shelf.arrive(&digest, 5, 0).unwrap();
-    assert!(matches!(arrival.write(b"longer"), Err(ShelfError::TooLong { limit: 5 })));
+    assert_matches!(arrival.write(b"longer"), Err(ShelfError::TooLong { limit: 5 }));
     drop(arrival);
     assert_eq!((shelf.size(&digest), shelf.begun(&digest), shelf.bytes()), (None, 0, 0));
 }
@@ -111,14 +112,14 @@ fn nothing_comes_in_beyond_the_limits() {
     let folder = tempfile::tempdir().unwrap();
     let shelf = open(folder.path());
     let digest = Digest::of(b"large");
-    assert!(matches!(shelf.arrive(&digest, 1_001, 0), Err(ShelfError::TooLong { limit: 1_000 })));
+    assert_matches!(shelf.arrive(&digest, 1_001, 0), Err(ShelfError::TooLong { limit: 1_000 }));
     put(&shelf, &[1; 1_000]);
     put(&shelf, &[2; 999]);
-    assert!(matches!(shelf.arrive(&digest, 2, 0), Err(ShelfError::Full(_))));
+    assert_matches!(shelf.arrive(&digest, 2, 0), Err(ShelfError::Full(_)));
     put(&shelf, &[3; 1]);
     let full = Limits { quota: u64::MAX, reserve: u64::MAX - 1_000, ..LIMITS };
     let shelf = Arc::new(Shelf::open(folder.path(), full).unwrap());
-    assert!(matches!(shelf.arrive(&digest, 1, 0), Err(ShelfError::Full("the disk is nearly full"))));
+    assert_matches!(shelf.arrive(&digest, 1, 0), Err(ShelfError::Full("the disk is nearly full")));
 }
 
 #[test]

@@ -390,7 +390,7 @@ impl Vault {
 
     /// What the vault could open of a person.
     fn contents(&self, person: &Person<'_>) -> Result<Contents, VaultError> {
-        Ok(self.record(person)?.map(|(_, record)| record.contents).unwrap_or_default())
+        Ok(self.record(person)?.map_or_default(|(_, record)| record.contents))
     }
 
     /// The record in force, opened.

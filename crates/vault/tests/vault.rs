@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 
 use std::{
+    assert_matches,
     collections::{BTreeMap, BTreeSet},
     fs,
     os::unix::fs::PermissionsExt as _,
@@ -129,10 +130,10 @@ fn what_goes_in_comes_out_and_lies_encrypted() {
     // Another node, or this one after a restart, finds the same.
     let again = Vault::open(&folder.path().join("vault")).unwrap();
     assert_eq!(again.disclose(&case.person(), NAME).unwrap(), case.disclosures[..1]);
-    assert!(matches!(
+    assert_matches!(
         again.disclose(&case.person(), &[IdentityField::Affiliation]),
         Err(VaultError::NotHeld { field: IdentityField::Affiliation, .. })
-    ));
+    );
 }
 
 #[test]
@@ -155,7 +156,7 @@ fn only_what_opens_the_ledgers_commitments_goes_in() {
     // One that is wrong keeps all out.
     let mixed = [case.disclosures[0].clone(), case.other(IdentityField::Email, "x@example.org")];
     refusal(&mixed);
-    assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::NotHeld { .. })));
+    assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::NotHeld { .. }));
 }
 
 #[test]
@@ -169,7 +170,7 @@ fn a_correction_destroys_the_old_value_and_its_key() {
     let corrected = case.other(IdentityField::Email, "zoe@example.org");
     case.record(&corrected);
     // Between the record and the import, the old address is given out no more.
-    assert!(matches!(vault.disclose(&case.person(), &[IdentityField::Email]), Err(VaultError::Commitment(_))));
+    assert_matches!(vault.disclose(&case.person(), &[IdentityField::Email]), Err(VaultError::Commitment(_)));
     vault.import(&case.person(), std::slice::from_ref(&corrected)).unwrap();
     assert_eq!(vault.disclose(&case.person(), &[IdentityField::Email]).unwrap(), [corrected]);
     assert_eq!(vault.disclose(&case.person(), NAME).unwrap(), case.disclosures[..1]);
@@ -188,11 +189,11 @@ fn after_an_erasure_nothing_is_left_and_nothing_comes_back() {
     let vault = Vault::open(&root).unwrap();
     let before = Case { erasure: None, participant: case.participant.clone(), ..Case::new() };
     vault.import(&case.person(), &case.disclosures).unwrap();
-    assert!(matches!(vault.erase(&case.person()), Err(VaultError::NotRequested { .. })));
+    assert_matches!(vault.erase(&case.person()), Err(VaultError::NotRequested { .. }));
     let record = files(&root.join("records"))[0].clone();
     let backup = fs::read(&record).unwrap();
     case.request(ErasureScope::All);
-    assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Erased { .. })));
+    assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Erased { .. }));
     assert_eq!(vault.erase(&case.person()).unwrap(), everything());
     assert_eq!(vault.erase(&case.person()).unwrap(), everything(), "who was cut off asks again, and hears the same");
     check_no_canary(folder.path(), &case);
@@ -200,8 +201,8 @@ fn after_an_erasure_nothing_is_left_and_nothing_comes_back() {
     assert_eq!(left.len(), 1, "{left:?}");
     assert_eq!(fs::read_to_string(&left[0]).unwrap(), "name\ntitle\nemail\naffiliation\nvalues\nsalts\nkey\n");
     // Neither with the ledger's state of now, nor with an old one that a stale node may show.
-    assert!(matches!(vault.import(&case.person(), &case.disclosures), Err(VaultError::Erased { .. })));
-    assert!(matches!(vault.import(&before.person(), &case.disclosures), Err(VaultError::Erased { .. })));
+    assert_matches!(vault.import(&case.person(), &case.disclosures), Err(VaultError::Erased { .. }));
+    assert_matches!(vault.import(&before.person(), &case.disclosures), Err(VaultError::Erased { .. }));
     // A backup of the record, without its key, opens nothing; erasing again removes it too.
     fs::write(&record, backup).unwrap();
     fs::set_permissions(&record, fs::Permissions::from_mode(0o600)).unwrap();
@@ -220,13 +221,13 @@ fn a_name_may_stay_where_the_rest_is_erased() {
     case.request(ErasureScope::AllButName);
     assert_eq!(vault.erase(&case.person()).unwrap(), everything());
     assert_eq!(vault.disclose(&case.person(), NAME).unwrap(), case.disclosures[..1]);
-    assert!(matches!(vault.disclose(&case.person(), &[IdentityField::Email]), Err(VaultError::Erased { .. })));
+    assert_matches!(vault.disclose(&case.person(), &[IdentityField::Email]), Err(VaultError::Erased { .. }));
     let [record] = files(&root.join("records")).try_into().unwrap();
     assert_eq!(vault.erase(&case.person()).unwrap(), everything());
     assert_eq!(files(&root.join("records")), [record], "the name lies where it lay");
     case.request(ErasureScope::All);
     assert_eq!(vault.erase(&case.person()).unwrap(), everything());
-    assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Erased { .. })));
+    assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Erased { .. }));
 }
 
 #[test]
@@ -246,7 +247,7 @@ fn what_others_can_read_or_have_changed_is_refused() {
         vault.disclose(&case.person(), NAME).unwrap();
     }
     mode(&root, 0o755);
-    assert!(matches!(Vault::open(&root), Err(VaultError::Readable { .. })));
+    assert_matches!(Vault::open(&root), Err(VaultError::Readable { .. }));
     mode(&root, 0o700);
     for path in [&key, &record] {
         let whole = fs::read(path).unwrap();
@@ -256,15 +257,15 @@ fn what_others_can_read_or_have_changed_is_refused() {
                 continue;
             }
             fs::write(path, damaged).unwrap();
-            assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Damaged { .. })));
+            assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Damaged { .. }));
         }
         fs::write(path, vec![0; 70_000]).unwrap();
-        assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Damaged { .. })));
+        assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Damaged { .. }));
         fs::write(path, whole).unwrap();
     }
     fs::remove_file(&key).unwrap();
     std::os::unix::fs::symlink(&record, &key).unwrap();
-    assert!(matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Link { .. })));
+    assert_matches!(vault.disclose(&case.person(), NAME), Err(VaultError::Link { .. }));
 }
 
 /// A crash between the new record and its key leaves the old pair in force, and one after it leaves the new pair.
@@ -311,7 +312,7 @@ fn an_erasure_that_was_cut_off_is_finished() {
         // Nor may a tombstone that cannot be read stand in the way.
         let tombstone = files(&root.join("erased"))[0].clone();
         fs::write(&tombstone, "what").unwrap();
-        assert!(matches!(vault.import(&case.person(), &[]), Err(VaultError::Damaged { .. })));
+        assert_matches!(vault.import(&case.person(), &[]), Err(VaultError::Damaged { .. }));
         vault.erase(&case.person()).unwrap();
         assert_eq!(fs::read_to_string(&tombstone).unwrap(), "name\ntitle\nemail\naffiliation\n");
     }
@@ -333,7 +334,7 @@ fn what_was_replaced_is_forgotten_and_what_is_newer_stays() {
     case.record(&corrected);
     assert!(vault.forget(&case.person(), &old).unwrap());
     assert!(!vault.forget(&case.person(), &old).unwrap());
-    assert!(matches!(vault.disclose(&case.person(), email), Err(VaultError::NotHeld { .. })));
+    assert_matches!(vault.disclose(&case.person(), email), Err(VaultError::NotHeld { .. }));
     assert_eq!(vault.disclose(&case.person(), NAME).unwrap(), case.disclosures[..1]);
     // Somebody imports the correction before the node has heard of it.
     vault.import(&case.person(), std::slice::from_ref(&corrected)).unwrap();
@@ -416,5 +417,5 @@ fn a_key_that_cannot_be_looked_at_is_not_taken_for_destroyed() {
     let key = vault.folder().join(format!("keys/{}.{}", case.group, case.pid));
     std::os::unix::fs::symlink(&key, &key).unwrap();
     case.request(ErasureScope::All);
-    assert!(matches!(vault.erase(&case.person()), Err(VaultError::Io { .. })));
+    assert_matches!(vault.erase(&case.person()), Err(VaultError::Io { .. }));
 }

@@ -180,7 +180,7 @@ fn participants(roster: &Subject, states: &BTreeMap<Subject, SubjectState>) -> V
 fn deliverable_facts(deliverable: &Deliverable, chain: &[ChainRecord<'_>]) -> Vec<Fact> {
     let mut facts = Vec::new();
     let mut fact = |about, text: String| facts.push(Fact { about, text: plain(&text) });
-    let since = chain.last().map_or_else(String::new, |record| format!(", last changed at {}", record.time()));
+    let since = chain.last().map_or_default(|record| format!(", last changed at {}", record.time()));
     let standing = deliverable.standing.as_str();
     fact("title", format!("{}, version {}", deliverable.title, deliverable.version));
     fact("standing", format!("{standing}{since}"));
@@ -211,8 +211,8 @@ fn deliverable_facts(deliverable: &Deliverable, chain: &[ChainRecord<'_>]) -> Ve
                 format!("disposed of as {}{}", disposition.as_str(), ended(chain, "objection.dispose", &number))
             }
         };
-        let clause = raised.map(|record| record.text("clause")).unwrap_or_default();
-        let by = raised.map_or_else(String::new, |record| format!("by {} at {}", record.signers(), record.time()));
+        let clause = raised.map_or_default(|record| record.text("clause"));
+        let by = raised.map_or_default(|record| format!("by {} at {}", record.signers(), record.time()));
         let answered = match objection.responses {
             0 => "not answered".to_owned(),
             1 => "answered once".to_owned(),
@@ -240,7 +240,7 @@ fn describe_call(opened: &ChainRecord<'_>, latest: Option<&Call>, chain: &[Chain
     let number = opened.number();
     let ends = ["call.close", "call.void"];
     let end = chain.iter().find(|record| ends.contains(&record.record_type()) && record.text("call") == number);
-    let end = end.map_or_else(String::new, |record| format!(", {} at {}", record.record_type(), record.time()));
+    let end = end.map_or_default(|record| format!(", {} at {}", record.record_type(), record.time()));
     format!("{number} on {} from {} until {closes}{end}", opened.text("manifest"), opened.time())
 }
 
@@ -251,11 +251,11 @@ fn files_of(manifest: &str, chain: &[ChainRecord<'_>]) -> Vec<Document> {
         Edition::of(RecordType::parse(record.record_type())?, body, record.signed.outcome.number.as_deref())
     });
     let found = editions.find(|edition| edition.manifest().to_string() == manifest);
-    found.map_or_else(Vec::new, |edition| edition.documents)
+    found.map_or_default(|edition| edition.documents)
 }
 
 fn ended(chain: &[ChainRecord<'_>], record_type: &str, objection: &str) -> String {
     let mut records = chain.iter().filter(|record| record.record_type() == record_type);
     let end = records.find(|record| record.text("objection") == objection);
-    end.map_or_else(String::new, |record| format!(" by {} at {}", record.signers(), record.time()))
+    end.map_or_default(|record| format!(" by {} at {}", record.signers(), record.time()))
 }

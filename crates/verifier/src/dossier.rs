@@ -140,7 +140,7 @@ pub fn check_dossier(bundle: &DossierBundle<'_>, anchor: Option<Digest>) -> Doss
         not_checked.push(NotChecked::Absent(absent.len()));
     }
     not_checked.extend([NotChecked::OneSlot, NotChecked::Holders, NotChecked::SplitView]);
-    not_checked.extend(trusted.as_ref().map(TrustedGenesis::unseen).unwrap_or_default());
+    not_checked.extend(trusted.as_ref().map_or_default(TrustedGenesis::unseen));
     let account = account.filter(|_| verdict == Verdict::Verified);
     DossierReport { report: Report { verdict, steps, anchor, not_checked }, subject, absent, account }
 }

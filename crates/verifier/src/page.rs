@@ -127,7 +127,7 @@ fn exported(line: &str, exports: &mut Vec<String>) -> Option<String> {
         exports.push(list.trim_matches(['}', ';', ' ', ',']).to_owned());
         return Some(String::new());
     }
-    let declared = rest.strip_prefix("async ").unwrap_or(rest);
+    let declared = rest.trim_prefix("async ");
     let declared = ["const ", "function ", "class "].iter().find_map(|word| declared.strip_prefix(*word))?;
     let end = declared.find(|character: char| !character.is_alphanumeric() && !"_$".contains(character));
     exports.push(declared.split_at_checked(end.unwrap_or(declared.len())).map_or("", |(name, _)| name).to_owned());

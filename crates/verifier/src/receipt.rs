@@ -95,7 +95,7 @@ pub fn check_receipt(bundle: &ReceiptBundle<'_>, anchor: Option<Digest>) -> Repo
     not_checked.extend([NotChecked::Roles, NotChecked::Rules, NotChecked::Later]);
     not_checked.extend(bundle.tip.is_none().then_some(NotChecked::Epochs));
     not_checked.extend([NotChecked::Holders, NotChecked::SplitView]);
-    not_checked.extend(trusted.as_ref().map(TrustedGenesis::unseen).unwrap_or_default());
+    not_checked.extend(trusted.as_ref().map_or_default(TrustedGenesis::unseen));
     Report { verdict, steps, anchor, not_checked }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! It is written against commit 9daedbe, and never changed: what it uses goes on as it is.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{assert_matches, collections::BTreeMap, time::Duration};
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{
@@ -222,7 +222,7 @@ pub(crate) fn check_own_ledger() {
     assert_eq!((report.verdict.exit_code(), report.steps.len()), (0, 6), "{report}");
     assert_eq!(check_receipt(&bundle, None).verdict, Verdict::CannotTell(Gap::NoAnchor));
     let other = ReceiptBundle { file: Some(FileIdentity::of(b"")), ..bundle };
-    assert!(matches!(check_receipt(&other, Some(ledger)).verdict, Verdict::NotVerified(Failure::File { .. })));
+    assert_matches!(check_receipt(&other, Some(ledger)).verdict, Verdict::NotVerified(Failure::File { .. }));
     let trusted = checks::genesis_is_trusted(&genesis, Some(ledger)).unwrap();
     assert_eq!(epochs::walk(&trusted, &[]).unwrap().epoch, 0);
 
@@ -382,7 +382,7 @@ async fn send(client: &Client, record: &str) -> Result<(), ClientError> {
     assert_eq!(client.get("/openrpc.json").await?.status, 200);
     client.document_standing(&Digest::of(FILE)).await?;
     let refused = client.noun::<Meeting>("none").await.unwrap_err();
-    assert!(matches!(&refused, ClientError::Refused { data, .. } if data.reason == "no_such_meeting"), "{refused}");
+    assert_matches!(&refused, ClientError::Refused { data, .. } if data.reason == "no_such_meeting", "{refused}");
     assert!(!refused.is_passing() && !refused.wants_member());
     let broken = ClientError::Protocol { url: client.url(), problem: ProtocolProblem::Broken };
     assert!(broken.is_passing());

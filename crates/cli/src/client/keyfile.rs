@@ -224,6 +224,8 @@ fn exists_or(path: &Path, error: io::Error) -> Problem {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use base64::{Engine as _, prelude::BASE64_STANDARD};
     use plenary_core::Signature;
     use plenary_tests::mutation::mutations;
@@ -281,8 +283,8 @@ mod tests {
         let public = fs::read_to_string(folder.path().join("keys/key.pub")).unwrap();
         assert_eq!(public, format!("{}\n", key.public()));
         assert_eq!(public.split_whitespace().count(), 2);
-        assert!(matches!(KeyFile::create(&path), Err(Problem::Key(KeyProblem::Exists { .. }))));
-        assert!(matches!(KeyFile::create_protected(&path), Err(Problem::Key(KeyProblem::Exists { .. }))));
+        assert_matches!(KeyFile::create(&path), Err(Problem::Key(KeyProblem::Exists { .. })));
+        assert_matches!(KeyFile::create_protected(&path), Err(Problem::Key(KeyProblem::Exists { .. })));
     }
 
     #[test]
@@ -340,11 +342,11 @@ mod tests {
     fn what_is_no_key_is_named() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("key");
-        assert!(matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Missing { .. }))));
+        assert_matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Missing { .. })));
         let said = read_public(&path).unwrap_err().message();
         assert!(said.contains("put the .pub file there") && !said.contains("--key"), "{said}");
         fs::write(&path, "no key").unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).unwrap();
-        assert!(matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Form { .. }))));
+        assert_matches!(KeyFile::open(&path), Err(Problem::Key(KeyProblem::Form { .. })));
     }
 }

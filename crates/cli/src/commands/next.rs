@@ -61,7 +61,7 @@ pub fn run(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Probl
     }
     tasks.sort_by_key(|task| (task.until.is_none(), task.until.clone()));
     for Task { what, summary, until, commands, .. } in &tasks {
-        let until = until.as_ref().map(|until| format!(", until {until}")).unwrap_or_default();
+        let until = until.as_ref().map_or_default(|until| format!(", until {until}"));
         screen.show(&format!("{what}: {summary}{until}").replace('\n', " "))?;
         commands.iter().try_for_each(|command| screen.show(&format!("  {command}")))?;
     }

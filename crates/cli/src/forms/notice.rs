@@ -194,7 +194,7 @@ pub fn calendar(notice: &MeetingAnnounce, now: Moment, parameters: &Parameters, 
         row("registration due", last, instant, (parameters.registration_days, &rules::R23));
     }
     let place = notice.place.as_ref().map_or_else(|| "electronic".to_owned(), |place| place.to_string());
-    let due = start.minus_days(parameters.contribution_days).map_or_else(String::new, |date| {
+    let due = start.minus_days(parameters.contribution_days).map_or_default(|date| {
         format!("contributions {} days before would be due by {date}\n", parameters.contribution_days)
     });
     let instant = notice.starts.instant.0;

@@ -45,7 +45,7 @@ pub fn signers(line: &RecordLine) -> String {
 pub fn chain(lines: &[RecordLine]) -> String {
     let mut text = String::new();
     for line in lines {
-        let number = line.number.as_deref().map(|number| format!("{} ", plain(number))).unwrap_or_default();
+        let number = line.number.as_deref().map_or_default(|number| format!("{} ", plain(number)));
         text.push_str(&format!(
             "\n{} {} {number}by {} in block {}\n  record  {}\n{}",
             line.time,
@@ -90,7 +90,7 @@ pub fn describe(record: &Record) -> String {
 
 /// What the ledger did with a record, and what it found.
 pub fn recorded(line: &RecordLine) -> String {
-    let number = line.number.as_deref().map(|number| format!("{} ", plain(number))).unwrap_or_default();
+    let number = line.number.as_deref().map_or_default(|number| format!("{} ", plain(number)));
     let head = format!("recorded   {number}in block {} at {}\nrecord     {}\n", line.height, line.time, line.id);
     format!("{head}{}", findings::describe(&line.findings))
 }

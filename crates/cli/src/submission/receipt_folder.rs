@@ -272,7 +272,7 @@ pub fn files(changes: &[ProvenEntry]) -> Vec<EpochFiles<'_>> {
 
 #[cfg(test)]
 mod tests {
-    use std::io;
+    use std::{assert_matches, io};
 
     use plenary_rpc::json::Number;
 
@@ -315,7 +315,7 @@ mod tests {
         std::os::unix::fs::symlink("/dev/zero", folder.path().join("record")).unwrap();
         let refused = ReceiptFolder::beside(folder.path()).record();
         let is_too_large = |error: &io::Error| error.kind() == io::ErrorKind::FileTooLarge;
-        assert!(matches!(&refused, Err(Problem::File { error, .. }) if is_too_large(error)), "{refused:?}");
+        assert_matches!(&refused, Err(Problem::File { error, .. }) if is_too_large(error));
     }
 
     #[test]

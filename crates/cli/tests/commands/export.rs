@@ -137,7 +137,7 @@ fn records_are_exported_as_they_were_signed() {
 fn files(top: &Path, folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let found = entries.flat_map(|path| if path.is_dir() { files(top, &path) } else { vec![path] });
-    found.map(|path| path.strip_prefix(top).unwrap_or(&path).to_path_buf()).collect()
+    found.map(|path| path.trim_prefix(top).to_path_buf()).collect()
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Homes that are damaged or set up wrongly: the node says which file it is and what to do, and leaves all as it was.
 
 use std::{
+    assert_matches,
     collections::{BTreeMap, BTreeSet},
     fs,
     net::TcpListener,
@@ -157,7 +158,7 @@ async fn a_home_that_was_copied_back_contradicts_nothing() {
     let author = Author::secretariat(&network);
     let submit = async |node, id: &str| {
         let submitted = network.client(node).submit(&author.registers(id), PATIENCE).await.unwrap();
-        assert!(matches!(submitted.state, SubmissionState::Final), "{submitted:?}");
+        assert_matches!(submitted.state, SubmissionState::Final, "{submitted:?}");
     };
     let (home, copy) = (network.home(NODE).path().to_path_buf(), network.path().join("copy"));
     submit(NODE, "before").await;

@@ -1,6 +1,6 @@
 //! Records as somebody sends them who keeps no rule: each refused for its own reason.
 
-use std::{collections::BTreeSet, sync::Arc, time::Duration};
+use std::{assert_matches, collections::BTreeSet, sync::Arc, time::Duration};
 
 use plenary_core::{
     hash::Digest,
@@ -211,7 +211,7 @@ async fn each_wrong_record_has_its_reason() {
                     _ => stranger.registers(&format!("flood-{task}-{number}")),
                 };
                 let answer = client.submit(&file, Duration::ZERO).await;
-                assert!(matches!(answer, Err(ClientError::Refused { .. })), "{answer:?}");
+                assert_matches!(answer, Err(ClientError::Refused { .. }));
             }
         })
     });

@@ -101,7 +101,7 @@ async fn read_to_end(stream: &mut TcpStream) -> String {
     let end = timeout(PATIENCE, stream.read_to_end(&mut answer)).await;
     // It may also end by a reset.
     drop(end.expect("the node closes the connection"));
-    String::from_utf8_lossy(&answer).into_owned()
+    String::from_utf8_lossy_owned(answer)
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,6 +1,7 @@
 //! What the released program has stored opens in this one: a home, its backup and its vault; whatever happens meanwhile.
 
 use std::{
+    assert_matches,
     cell::RefCell,
     collections::BTreeSet,
     fs,
@@ -130,7 +131,7 @@ fn whatever_ends_an_upgrade_the_next_start_goes_on() {
         let mut stop = |now: Progress| {
             if now.height.as_u64() == block { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
         };
-        assert!(matches!(inspect(&home, &mut stop), Err(NodeError::Interrupted)), "{block}");
+        assert_matches!(inspect(&home, &mut stop), Err(NodeError::Interrupted), "{block}");
     }
     check(&machine, &home, &expected, "stopped again and again");
 

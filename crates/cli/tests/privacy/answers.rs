@@ -113,7 +113,7 @@ pub(crate) async fn check(office: &Office, person: &Person, canaries: &[Canary])
                 answered += usize::from(answer.is_ok());
                 // A dossier is written in base64, in which nothing could be found.
                 let file = answer.as_ref().ok().and_then(|value| Dossier::deserialize(value).ok());
-                let file = file.map_or_else(Vec::new, |dossier| dossier.file.0);
+                let file = file.map_or_default(|dossier| dossier.file.0);
                 let said = answer.map_or_else(|error| format!("{error:?}"), |value| value.to_string());
                 told_of_person += usize::from(said.contains(&person.pid));
                 dossiers += usize::from(!file.is_empty());

@@ -24,6 +24,7 @@ mod search;
 mod typed;
 
 use std::{
+    assert_matches,
     collections::{BTreeMap, BTreeSet},
     fs,
     path::Path,
@@ -84,7 +85,7 @@ fn check_backup(backup: &Path, person: &Person) {
         let commitments = person.commitments();
         let known = Known { group: &group, pid: &pid, commitments: &commitments, erased: None };
         let opened = vault.disclose(&known, &[IdentityField::Email]);
-        assert!(matches!(opened, Err(VaultError::NotHeld { .. })), "{node}: {opened:?}");
+        assert_matches!(opened, Err(VaultError::NotHeld { .. }), "{node}: {opened:?}");
     }
 }
 

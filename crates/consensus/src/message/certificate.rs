@@ -104,6 +104,8 @@ impl CommitCertificate {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::testing::{LEDGER, certificate, key, set};
 
@@ -123,8 +125,8 @@ mod tests {
         assert_eq!(with(|c| c.signatures.clear()), Err(TooFew { found: 0, needed: 3 }));
         assert_eq!(with(|c| c.signatures.swap(0, 1)), Err(Order));
         assert_eq!(with(|c| c.signatures[1] = c.signatures[0]), Err(Order));
-        assert!(matches!(with(|c| c.round = Round::FIRST), Err(Signature(_))));
-        assert!(matches!(with(|c| c.height = Height::new(6).unwrap()), Err(Signature(_))));
+        assert_matches!(with(|c| c.round = Round::FIRST), Err(Signature(_)));
+        assert_matches!(with(|c| c.height = Height::new(6).unwrap()), Err(Signature(_)));
         let stranger = certificate(&crate::testing::set(5), 5, 2, 9, 5);
         assert_eq!(stranger.verify(&LEDGER, &set), Err(Stranger(key(4))));
     }

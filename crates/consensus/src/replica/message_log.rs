@@ -238,6 +238,8 @@ impl MessageLog {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::testing::{LEDGER, head, round, set, vote};
     use Step::{Precommit, Prevote};
@@ -267,7 +269,7 @@ mod tests {
         let mut log = MessageLog::new(Arc::new(set(4)));
         assert_eq!(log.add_proposal(&head(1, 7, 0, None, 1)), Logged::New);
         assert_eq!(log.add_proposal(&head(1, 7, 0, None, 1)), Logged::Known);
-        assert!(matches!(log.add_proposal(&head(1, 7, 0, None, 2)), Logged::Equivocation(_)));
+        assert_matches!(log.add_proposal(&head(1, 7, 0, None, 2)), Logged::Equivocation(_));
         assert_eq!(log.add_proposal(&head(1, 7, 0, None, 3)), Logged::Known);
         assert_eq!(log.add_proposal(&head(1, 7, 1, None, 3)), Logged::New);
     }

@@ -5,7 +5,7 @@
     reason = "a test looks at one effect of many"
 )]
 
-use std::collections::BTreeSet;
+use std::{assert_matches, collections::BTreeSet};
 
 use super::*;
 use crate::{
@@ -119,7 +119,7 @@ impl Bench {
         let certificate = certificate_for(self.replica.tip.set(), at.as_u64(), 0, block.id(), 1..4);
         self.tell(Input::Certified { block: Arc::clone(block), certificate });
         let effects = self.execute(block, Verdict::Accepted);
-        assert!(matches!(effects.as_slice(), [.., Effect::Commit { .. }]), "{effects:?}");
+        assert_matches!(effects.as_slice(), [.., Effect::Commit { .. }], "{effects:?}");
         let next = Arc::clone(self.replica.tip.set());
         self.tell(Input::Committed { height: at, next });
     }
@@ -200,7 +200,7 @@ fn obligation_3_only_what_belongs_here_is_let_in() {
     fn check(message: Message, why: &str) {
         let mut bench = Bench::new(4, 0);
         assert_eq!(bench.hear(message), vec![], "{why}");
-        assert!(matches!(bench.replica.phase, Phase::Idle), "{why}");
+        assert_matches!(bench.replica.phase, Phase::Idle, "{why}");
     }
 }
 
@@ -229,9 +229,9 @@ fn obligation_3_a_bundle_is_read_up_to_the_first_forgery() {
     let sound = vote(2, 1, 0, Prevote, None);
     let forged = Vote { author: crate::testing::key(3), ..sound.clone() };
     assert_eq!(bench.hear(Message::Bundle(vec![forged, sound.clone()])), vec![]);
-    assert!(matches!(bench.replica.phase, Phase::Idle));
+    assert_matches!(bench.replica.phase, Phase::Idle);
     bench.hear(Message::Bundle(vec![sound]));
-    assert!(matches!(bench.replica.phase, Phase::Voting(_)));
+    assert_matches!(bench.replica.phase, Phase::Voting(_));
 }
 
 #[test]
@@ -420,7 +420,7 @@ fn obligation_11_a_restarted_replica_goes_on_where_it_was() {
     bench.execute(&block, Verdict::Accepted);
     bench.hear_votes(&[1, 2], 0, Prevote, Some(block.id()));
     let (mut bench, effects) = Bench::restarted(4, 0, bench.entries);
-    assert!(matches!(effects.first(), Some(Effect::Sync)), "a page cache is no disk: {effects:?}");
+    assert_matches!(effects.first(), Some(Effect::Sync), "a page cache is no disk: {effects:?}");
     assert_eq!(votes(&effects), [(Prevote, Some(block.id())), (Precommit, Some(block.id()))]);
     assert!(!has(&effects, |effect| matches!(effect, Effect::Journal { .. })), "it is journaled already");
     let effects = bench.hear_votes(&[1, 2], 0, Precommit, Some(block.id()));

@@ -124,6 +124,8 @@ impl fmt::Display for PartialRecord {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use ed25519_dalek::SigningKey;
 
     use super::*;
@@ -164,18 +166,18 @@ mod tests {
         let file = partial.complete().unwrap();
         assert_eq!((file.bytes(), file.id()), (partial.bytes().as_slice(), partial.id()));
         assert!(file.verify().is_ok());
-        assert!(matches!(partial.add(signature(3)), Err(PartialError::Record(RecordError::SignatureCount { .. }))));
+        assert_matches!(partial.add(signature(3)), Err(PartialError::Record(RecordError::SignatureCount { .. })));
     }
 
     #[test]
     fn nobody_signs_twice_and_nothing_wrong_is_added() {
         let mut partial = PartialRecord::unsigned(line()).unwrap();
         partial.add(signature(1)).unwrap();
-        assert!(matches!(partial.add(signature(1)), Err(PartialError::SignedTwice(_))));
+        assert_matches!(partial.add(signature(1)), Err(PartialError::SignedTwice(_)));
         let other = sign(&SigningKey::from_bytes(&[2; 32]), b"other\n", NAMESPACE).unwrap();
-        assert!(matches!(partial.add(other), Err(PartialError::Record(RecordError::Signature { number: 2, .. }))));
+        assert_matches!(partial.add(other), Err(PartialError::Record(RecordError::Signature { number: 2, .. })));
         let mut bytes = partial.bytes();
         bytes.extend_from_slice(b"more");
-        assert!(matches!(PartialRecord::parse(&bytes), Err(PartialError::Record(RecordError::Trailing))));
+        assert_matches!(PartialRecord::parse(&bytes), Err(PartialError::Record(RecordError::Trailing)));
     }
 }

@@ -133,8 +133,7 @@ impl fmt::Display for Passkey {
 
 impl PasskeySignature {
     pub(super) fn parse(armour: &str) -> Option<Self> {
-        let lines =
-            armour.strip_prefix(ARMOUR.0)?.strip_suffix(ARMOUR.1).filter(|_| armour.len() <= ARMOUR_BYTES_MAX)?;
+        let lines = armour.strip_circumfix(ARMOUR.0, ARMOUR.1).filter(|_| armour.len() <= ARMOUR_BYTES_MAX)?;
         let blob = BASE64_STANDARD.decode(lines.replace('\n', "")).ok()?;
         let ([key, namespace, _, _, inner], _) = split(blob.strip_prefix(MAGIC)?)?;
         let ([_, numbers], rest) = split(inner)?;
@@ -181,7 +180,7 @@ impl PasskeySignature {
 
 /// Whether this may follow the origin: Safari says nothing of frames, and Chromium sometimes adds a sentence.
 fn is_tail(tail: &str) -> bool {
-    let rest = tail.strip_prefix(r#","crossOrigin":false"#).unwrap_or(tail);
+    let rest = tail.trim_prefix(r#","crossOrigin":false"#);
     tail.len() <= TAIL_BYTES_MAX
         && rest.bytes().all(|byte| (b' '..=b'~').contains(&byte))
         && (rest == "}" || (rest.starts_with(',') && rest.ends_with('}')))

@@ -32,7 +32,7 @@ pub(super) fn key_text(public: &[u8; 32]) -> String {
 
 /// The key and the signature in an armour for `namespace`.
 pub(super) fn read(armour: &str, namespace: &str) -> Option<([u8; 32], [u8; 64])> {
-    let lines = armour.strip_prefix(BEGIN)?.strip_suffix(END)?.as_bytes();
+    let lines = armour.strip_circumfix(BEGIN, END)?.as_bytes();
     let mut text = Vec::with_capacity(lines.len());
     for line in lines.chunks(WIDTH + 1) {
         text.extend_from_slice(line.strip_suffix(b"\n").filter(|line| !line.is_empty())?);

@@ -23,7 +23,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let timeline: Page<RecordLine> = request.part("contribution_listRevisions", request.of_id(id))?;
     let first: Page<RecordLine> = request.ask("contribution_listRevisions", &request.of_id(id))?;
     let versions = versions(&first.items, request)?;
-    let findings = first.items.into_iter().next().map(|line| line.findings).unwrap_or_default();
+    let findings = first.items.into_iter().next().map_or_default(|line| line.findings);
     let page = ContributionPage {
         layout: request.layout(id).offering(offer::of_contribution(request, &contribution)),
         sources: request.names().links(&contribution.sources, &request.paths),

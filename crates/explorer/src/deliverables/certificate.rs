@@ -39,7 +39,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let lifecycle = Lifecycle::read(request, id)?;
     let page = CertificatePage {
         layout: request.layout(&format!("Certificate of {id}")),
-        group: request.group.as_ref().map(|group| group.title.clone()).unwrap_or_default(),
+        group: request.group.as_ref().map_or_default(|group| group.title.clone()),
         agreement: agreement(request, &lifecycle)?,
         verification: verification(request),
         deliverable: lifecycle.deliverable,

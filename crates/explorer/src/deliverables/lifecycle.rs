@@ -136,7 +136,7 @@ impl Lifecycle {
     /// Every version of its text, the newest first.
     pub(crate) fn versions(&self, request: &PageRequest<'_>) -> Result<Vec<Version>, PageError> {
         let version = |record: &Record| {
-            let number = record.body.get("version").map(Value::to_string).unwrap_or_default();
+            let number = record.body.get("version").map_or_default(Value::to_string);
             Version::of(format!("Version {number}"), record, request)
         };
         self.of_type("baseline.publish").rev().map(version).collect()

@@ -41,7 +41,7 @@ fn steps(told: &Provenance, request: &PageRequest<'_>) -> Vec<Step> {
         let found = links.filter_map(|link| Some((link.verb.as_str(), *places.get(&link.earlier.0)?)));
         let (mut bonds, mut earlier) = (Vec::new(), Vec::new());
         for (verb, at) in found {
-            let called = told.acts.get(at).map(|act| called(act, &told.id)).unwrap_or_default();
+            let called = told.acts.get(at).map_or_default(|act| called(act, &told.id));
             let verb = match verb {
                 "calls" => "asks about".to_owned(),
                 "disposes_of" => "answers".to_owned(),

@@ -55,9 +55,7 @@ pub(super) fn derive(request: &PageRequest<'_>, act: Act, typed: &Typed, body: &
         "document.revise" => ("revision", next(request.noun::<Document>(typed.one("document"))?.revision.0)),
         "agenda.publish" => ("revision", next(meeting()?.agenda.map_or(0, |it| it.revision.0))),
         "report.submit" => ("revision", next(meeting()?.report.map_or(0, |it| it.revision.0))),
-        "report.approve" => {
-            ("manifest", json!(meeting()?.report.map(|it| it.manifest.0).unwrap_or_default().to_string()))
-        }
+        "report.approve" => ("manifest", json!(meeting()?.report.map_or_default(|it| it.manifest.0).to_string())),
         "group.establish" => {
             let bound = request.reader.state::<Ruleset>(&format!("{}/ruleset", typed.one("_group")))?;
             (
@@ -74,7 +72,7 @@ pub(super) fn derive(request: &PageRequest<'_>, act: Act, typed: &Typed, body: &
         }
         "baseline.publish" => ("version", next(text()?.version.0)),
         "call.open" | "determine" | "deliverable.publish" => {
-            ("manifest", json!(text()?.manifest.map(|it| it.0).unwrap_or_default().to_string()))
+            ("manifest", json!(text()?.manifest.map_or_default(|it| it.0).to_string()))
         }
         "meeting.register" => {
             let before = offer::registration(request, typed.one("meeting"), typed.get("participant"));

@@ -96,10 +96,8 @@ fn details(workplace: &Workplace, (invitation, notice): (Box<Invitation>, String
         .chain([invitee.country.to_string(), written(&serde_json::json!(invitee.category))])
         .collect::<Vec<_>>()
         .join(", ");
-    let group = workplace
-        .state::<Group>(&format!("{}/group", invitation.group))
-        .map(|it| it.title.to_string())
-        .unwrap_or_default();
+    let group =
+        workplace.state::<Group>(&format!("{}/group", invitation.group)).map_or_default(|it| it.title.to_string());
     Step::Details { invitation, notice, group, standing, fields }
 }
 

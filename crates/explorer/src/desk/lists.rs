@@ -150,10 +150,7 @@ fn choice(request: &PageRequest<'_>, sent: &Sent, problem: Option<InputError>) -
 /// What became of the record that was signed on the way here.
 fn recorded(request: &PageRequest<'_>, sent: &Sent) -> Option<String> {
     let line = request.record(Hash(sent.record().ok()?.id())).ok()??.line;
-    Some(format!(
-        "What you signed last is final{}.",
-        line.number.map(|number| format!(", as {number}")).unwrap_or_default()
-    ))
+    Some(format!("What you signed last is final{}.", line.number.map_or_default(|number| format!(", as {number}"))))
 }
 
 fn invitees(list: &Compared) -> impl Iterator<Item = &Invitee> {

@@ -112,8 +112,7 @@ impl<'a> Tasks<'a> {
                     .until(closes, request),
             );
         }
-        let mode =
-            mode.map(|mode| format!("; you are registered, {}", format::plain(mode.as_str()))).unwrap_or_default();
+        let mode = mode.map_or_default(|mode| format!("; you are registered, {}", format::plain(mode.as_str())));
         let summary = format!("{}, {}{mode}", meeting.title, format::days(&meeting.starts, &meeting.ends));
         let task = Task::new(what, summary, offer::when(request, &query, &[(true, Act::CONTRIBUTION_SUBMIT)]));
         self.meetings.push(Task {

@@ -126,8 +126,8 @@ pub(super) fn page(
         before: form.as_ref().map_or("", |(typed, _)| typed.one("_before")),
         is_kept: form.is_none(),
         may_recall: first_signer(partial).as_ref() == Some(visitor.member()),
-        typed: form.as_ref().map(|(typed, _)| typed.pairs().collect()).unwrap_or_default(),
-        disclosures: form.map(|(_, disclosures)| disclosures).unwrap_or_default(),
+        typed: form.as_ref().map_or_default(|(typed, _)| typed.pairs().collect()),
+        disclosures: form.map_or_default(|(_, disclosures)| disclosures),
         partial,
         facts,
         doubts,
@@ -168,7 +168,7 @@ fn words(request: &PageRequest<'_>, value: &Value) -> String {
         }
         Value::Array(items) => items.iter().map(|it| words(request, it)).collect::<Vec<_>>().join("; "),
         Value::Object(fields) if let Some(instant) = fields.get("instant") => words(request, instant),
-        Value::Object(fields) if fields.contains_key("offsets") => fields.get("name").map(written).unwrap_or_default(),
+        Value::Object(fields) if fields.contains_key("offsets") => fields.get("name").map_or_default(written),
         Value::String(_) | Value::Object(_) | Value::Null | Value::Bool(_) | Value::Number(_) => written(value),
     }
 }

@@ -100,7 +100,7 @@ pub(super) fn recorded(request: &PageRequest<'_>, id: &str) -> Result<String, Pa
     };
     let page = Recorded {
         layout: request.layout(&title).personal(),
-        since: line.as_ref().map(|line| request.local(line.time.0)).unwrap_or_default(),
+        since: line.as_ref().map_or_default(|line| request.local(line.time.0)),
         consequence: line
             .as_ref()
             .and_then(|line| RecordType::parse(&line.record_type))

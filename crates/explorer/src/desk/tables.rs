@@ -98,7 +98,7 @@ impl Lists<'_> {
     fn person(&self, it: Participant, more: &str) -> Row {
         let held = [IdentityField::Name, IdentityField::Email, IdentityField::Affiliation]
             .map(|field| self.visitor.disclose(&it.group, &it.id, field).unwrap_or_default());
-        let organization = it.organization.as_deref().map(|id| self.names.of(id)).unwrap_or_default();
+        let organization = it.organization.as_deref().map_or_default(|id| self.names.of(id));
         held.into_iter()
             .chain([organization, it.country, format::title(&it.category), it.id, more.to_owned()])
             .collect()
@@ -129,7 +129,7 @@ impl Lists<'_> {
             &isolated::sheet(&bytes.ok_or(PageError::NoSuchPage)?, rows::HEADING)?,
         )?;
         let row = |it: rows::Row| {
-            let pid = it.pid.map(|pid| pid.to_string()).unwrap_or_default();
+            let pid = it.pid.map_or_default(|pid| pid.to_string());
             let enrolled = self.request.noun::<Participant>(&pid).ok();
             let own =
                 |field, listed| enrolled.as_ref().map_or(listed, |it| self.visitor.disclose(&it.group, &it.id, field));

@@ -28,7 +28,7 @@ pub(crate) fn latest(
 ) -> Result<(Option<Record>, Vec<AgendaItem>), PageError> {
     let record = meeting.agenda.as_ref().map(|agenda| request.record(agenda.record)).transpose()?.flatten();
     let body = record.as_ref().and_then(|record| RecordType::AGENDA_PUBLISH.read::<AgendaPublish>(&record.body).ok());
-    Ok((record, body.map(|body| body.items).unwrap_or_default()))
+    Ok((record, body.map_or_default(|body| body.items)))
 }
 
 /// The page.

@@ -50,7 +50,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let page = MeetingPage {
         layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
-        findings: notice.as_ref().map(findings).unwrap_or_default(),
+        findings: notice.as_ref().map_or_default(findings),
         contributions: Excerpt::of(&subject, request)?,
         present: present(request, registered.items),
         has_more_present: registered.is_truncated,

@@ -151,8 +151,8 @@ impl Paths {
 
     /// The address of a page by its name, such as `meetings`; empty for the first page.
     pub(crate) fn page(&self, name: &str) -> String {
-        let group = self.group.as_ref().map(|group| format!("/groups/{group}")).unwrap_or_default();
-        let as_of = self.as_of.map(|height| format!("?as_of={height}")).unwrap_or_default();
+        let group = self.group.as_ref().map_or_default(|group| format!("/groups/{group}"));
+        let as_of = self.as_of.map_or_default(|height| format!("?as_of={height}"));
         format!("{group}/{name}{as_of}")
     }
 

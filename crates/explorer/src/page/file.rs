@@ -45,7 +45,7 @@ impl File {
     /// The file with this fingerprint, as the first record that names it does.
     pub(crate) fn find(digest: &Digest, request: &PageRequest<'_>) -> Result<Option<Self>, PageError> {
         let Some(first) = request.naming(digest)?.into_iter().next() else { return Ok(None) };
-        let named = request.record(first.id)?.map(|record| document::named(&record.body)).unwrap_or_default();
+        let named = request.record(first.id)?.map_or_default(|record| document::named(&record.body));
         named
             .iter()
             .find(|document| document.digest.0 == *digest)

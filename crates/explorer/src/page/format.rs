@@ -25,7 +25,7 @@ fn parts(date: &str) -> Option<(&str, &'static str, &str)> {
     let (year, rest) = date.split_at_checked(4)?;
     let month: usize = rest.get(1..3)?.parse().ok()?;
     let day = rest.get(4..6)?;
-    Some((year, MONTHS.get(month.checked_sub(1)?)?, day.strip_prefix('0').unwrap_or(day)))
+    Some((year, MONTHS.get(month.checked_sub(1)?)?, day.trim_prefix('0')))
 }
 
 /// `2017-10-17` as `17 October 2017`; what begins with no date stays as it is.
@@ -111,7 +111,7 @@ pub(crate) fn straight(page: String) -> String {
 
 /// A digest or a pseudonym, cut to what one remembers.
 pub(crate) fn short(text: &str) -> &str {
-    let digits = text.strip_prefix("sha256:").unwrap_or(text);
+    let digits = text.trim_prefix("sha256:");
     digits.get(..8).unwrap_or(digits)
 }
 

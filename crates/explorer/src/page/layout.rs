@@ -90,7 +90,7 @@ impl From<&Group> for Heading {
 impl Layout {
     /// The layout of a page that the node has not been asked about yet.
     pub(crate) fn bare(address: Option<&Address>, title: &str) -> Self {
-        let parts = address.map(|address| address.parts.clone()).unwrap_or_default();
+        let parts = address.map_or_default(|address| address.parts.clone());
         Self {
             title: title.to_owned(),
             section: parts.first().cloned().unwrap_or_default(),
@@ -98,7 +98,7 @@ impl Layout {
             node: None,
             signers: Vec::new(),
             name: parts.join("/"),
-            query: address.map(|address| address.query.clone()).unwrap_or_default(),
+            query: address.map_or_default(|address| address.query.clone()),
             is_search: address
                 .and_then(|address| address.parameters.find.as_deref())
                 .is_some_and(|find| !find.trim().is_empty()),
@@ -107,7 +107,7 @@ impl Layout {
             offers: Vec::new(),
             entrance: address.and_then(|address| address.entrance.clone()),
             is_personal: false,
-            paths: address.map(Address::paths).unwrap_or_default(),
+            paths: address.map_or_default(Address::paths),
         }
     }
 
@@ -160,7 +160,7 @@ impl Layout {
 
     /// The records about a subject of the group, such as `action` and `M1-A001`.
     pub(crate) fn about(&self, folder: &str, id: &str) -> String {
-        let group = self.group.as_ref().map(|group| group.id.as_str()).unwrap_or_default();
+        let group = self.group.as_ref().map_or_default(|group| group.id.as_str());
         self.paths.with("records", "subject", format!("{group}/{folder}/{id}"))
     }
 
@@ -208,7 +208,7 @@ impl Layout {
 
     /// Today, in ledger time.
     pub(crate) fn today(&self) -> String {
-        self.node.as_ref().map(|node| node.head.time.to_string()).unwrap_or_default()
+        self.node.as_ref().map_or_default(|node| node.head.time.to_string())
     }
 
     /// The day of the last block, in words.

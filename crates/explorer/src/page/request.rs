@@ -121,7 +121,7 @@ impl<'a> PageRequest<'a> {
     /// In which capacities somebody signs.
     pub(crate) fn offices_of(&self, member: &Requester) -> Result<Offices, PageError> {
         let roles = self.group.as_ref().map(|_| self.walk("group_listRoles", self.of_group())).transpose()?;
-        Ok(Offices::of(member, self.reader, self.group.as_ref(), roles.map(|roles| roles.items).unwrap_or_default()))
+        Ok(Offices::of(member, self.reader, self.group.as_ref(), roles.map_or_default(|roles| roles.items)))
     }
 
     /// The id of the group, on a page that is nothing without one.

@@ -28,7 +28,7 @@ impl Version {
     pub(crate) fn of(title: String, record: &Record, request: &PageRequest<'_>) -> Result<Self, PageError> {
         let body = serde_json::from_value::<BaselinePublish>(Value::Object(record.body.clone()));
         let link = |number: String| Link { path: request.paths.to("contributions", &number), label: number };
-        let taken = body.map(|body| body.taken).unwrap_or_default();
+        let taken = body.map_or_default(|body| body.taken);
         Ok(Self {
             title,
             time: record.line.time,

@@ -167,7 +167,7 @@ impl Texts {
         for entry in entries {
             let has_room = self.lock().titles.len() < TITLES_MAX;
             let titled = entry.as_ref().filter(|(file, _)| has_room && file.record().body.contains_key("title"));
-            let titles = titled.map(|(_, outcome)| self.titles(outcome)).unwrap_or_default();
+            let titles = titled.map_or_default(|(_, outcome)| self.titles(outcome));
             let mut index = self.lock();
             index.titles.extend(titles);
             entry.and_then(|(file, outcome)| index.note(file.record(), &outcome));

@@ -39,7 +39,7 @@ pub(super) fn search(
         report.unread(place, "is malformed in part");
         Content::decode(content)
     });
-    let operations = content.map(|content| content.operations).unwrap_or_default();
+    let operations = content.map_or_default(|content| content.operations);
     let named =
         |kind: &[u8], name: &[u8]| document.get_dict_in_dict(resources?, kind).ok()?.get_deref(name, document).ok();
     let (mut fonts, mut font, mut saved) = (BTreeMap::new(), None, Vec::new());

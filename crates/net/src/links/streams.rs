@@ -2,7 +2,6 @@
 
 use std::{
     collections::VecDeque,
-    convert::Infallible,
     future::{Ready, ready},
     sync::Arc,
     task::{Context, Poll},
@@ -113,8 +112,8 @@ impl UpgradeInfo for Protocols {
 
 impl InboundUpgrade<Stream> for Protocols {
     type Output = (Lane, Stream);
-    type Error = Infallible;
-    type Future = Ready<Result<Self::Output, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Self::Output, !>>;
 
     fn upgrade_inbound(self, stream: Stream, Protocol(lane, _): Protocol) -> Self::Future {
         ready(Ok((lane, stream)))
@@ -123,8 +122,8 @@ impl InboundUpgrade<Stream> for Protocols {
 
 impl OutboundUpgrade<Stream> for Protocols {
     type Output = (Lane, Stream);
-    type Error = Infallible;
-    type Future = Ready<Result<Self::Output, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Self::Output, !>>;
 
     fn upgrade_outbound(self, stream: Stream, Protocol(lane, _): Protocol) -> Self::Future {
         ready(Ok((lane, stream)))
@@ -189,7 +188,7 @@ impl NetworkBehaviour for Behaviour {
 
     fn on_swarm_event(&mut self, _: FromSwarm<'_>) {}
 
-    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Opened, Infallible>> {
+    fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Opened, !>> {
         self.opened.pop_front().map_or(Poll::Pending, |opened| Poll::Ready(ToSwarm::GenerateEvent(opened)))
     }
 }
@@ -205,7 +204,7 @@ pub(crate) struct Handler {
 }
 
 impl ConnectionHandler for Handler {
-    type FromBehaviour = Infallible;
+    type FromBehaviour = !;
     type ToBehaviour = Opened;
     type InboundProtocol = Protocols;
     type OutboundProtocol = Protocols;
@@ -216,7 +215,7 @@ impl ConnectionHandler for Handler {
         SubstreamProtocol::new(self.awaited.clone(), ())
     }
 
-    fn on_behaviour_event(&mut self, event: Infallible) {
+    fn on_behaviour_event(&mut self, event: !) {
         match event {}
     }
 

@@ -1,5 +1,7 @@
 //! What an honest set does.
 
+use std::assert_matches;
+
 use plenary_core::hash::Digest;
 use plenary_net::{Error, Event, RequestFailure, RequestKind, Topic, limits::STATEMENTS};
 
@@ -250,7 +252,7 @@ async fn the_last_of_many_statements_is_heard_and_none_after_a_later_one() {
 #[tokio::test]
 async fn a_statement_that_is_too_long_does_not_leave() {
     let (mut nodes, limit) = (connected(&[99, 100]).await, STATEMENTS.message_bytes);
-    assert!(matches!(nodes[0].handle.state(None, vec![7; limit + 1]), Err(Error::TooLong { .. })));
+    assert_matches!(nodes[0].handle.state(None, vec![7; limit + 1]), Err(Error::TooLong { .. }));
     nodes[0].handle.state(None, vec![7; limit]).unwrap();
     let longest = Event::Stated { peer: nodes[0].name, bytes: vec![7; limit] };
     nodes[1].until("hears the longest", |event| (*event == longest).then_some(())).await;

@@ -117,7 +117,7 @@ impl CosignatureCollector {
 
     /// The cosignatures that checkpoints of an epoch need beside those of its validators.
     pub(crate) fn demand(&self, epoch: u64) -> Demand {
-        self.keys(epoch).map(|keys| keys.policy.demand().clone()).unwrap_or_default()
+        self.keys(epoch).map_or_default(|keys| keys.policy.demand().clone())
     }
 
     /// The message that shows others a checkpoint which witnesses have completed.

@@ -183,6 +183,8 @@ impl WitnessRequests {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use ed25519_dalek::SigningKey;
     use plenary_core::{CosignerKey, Digest, LogSignature, Moment, TreeHead, checkpoint::body};
 
@@ -244,11 +246,11 @@ mod tests {
         let mut requests = WitnessRequests::default();
         requests.add(head(7), &demand(2, &["a", "b", "c"]));
         let sent = requests.due();
-        assert!(matches!(requests.receive(&sent[0], cosigned(&sent[0])), ReplyOutcome::Cosigned));
-        assert!(matches!(requests.receive(&sent[1], Err("gone".into())), ReplyOutcome::Failed(_)));
+        assert_matches!(requests.receive(&sent[0], cosigned(&sent[0])), ReplyOutcome::Cosigned);
+        assert_matches!(requests.receive(&sent[1], Err("gone".into())), ReplyOutcome::Failed(_));
         // The one that is gone is left alone for a while.
         assert!(requests.due().is_empty());
-        assert!(matches!(requests.receive(&sent[2], cosigned(&sent[2])), ReplyOutcome::Complete(_)));
+        assert_matches!(requests.receive(&sent[2], cosigned(&sent[2])), ReplyOutcome::Complete(_));
         requests.add(head(9), &demand(2, &["a", "b", "c"]));
         assert_eq!(names(&requests.due()), [("a", 7, 9), ("c", 7, 9)]);
         requests.retry_failed();
@@ -266,7 +268,7 @@ mod tests {
         requests.add(head(9), &two);
         assert_eq!(names(&requests.due()), [("a", 7, 9)]);
         // An answer that comes late is of no use, and of no harm.
-        assert!(matches!(requests.receive(&sent[1], cosigned(&sent[1])), ReplyOutcome::Cosigned));
+        assert_matches!(requests.receive(&sent[1], cosigned(&sent[1])), ReplyOutcome::Cosigned);
         assert_eq!(names(&requests.due()), [("b", 7, 9)]);
     }
 
@@ -277,16 +279,16 @@ mod tests {
         requests.add(head(7), &one);
         let mut request = requests.due().remove(0);
         for size in 1..=u64::from(CORRECTIONS_MAX) {
-            assert!(matches!(requests.receive(&request, Ok(Answer::Differs { size })), ReplyOutcome::Again));
+            assert_matches!(requests.receive(&request, Ok(Answer::Differs { size })), ReplyOutcome::Again);
             request = requests.due().remove(0);
             assert_eq!(request.old, size);
         }
-        assert!(matches!(requests.receive(&request, Ok(Answer::Differs { size: 5 })), ReplyOutcome::Failed(_)));
+        assert_matches!(requests.receive(&request, Ok(Answer::Differs { size: 5 })), ReplyOutcome::Failed(_));
         assert!(requests.due().is_empty());
         requests.retry_failed();
         request = requests.due().remove(0);
         // Another node has shown it a later head: this one waits for that as well.
-        assert!(matches!(requests.receive(&request, Ok(Answer::Differs { size: 9 })), ReplyOutcome::Again));
+        assert_matches!(requests.receive(&request, Ok(Answer::Differs { size: 9 })), ReplyOutcome::Again);
         assert!(requests.due().is_empty());
         requests.add(head(9), &one);
         assert_eq!(names(&requests.due()), [("a", 9, 9)]);
@@ -314,6 +316,6 @@ mod tests {
         requests.add(head(7), &demand(1, &["a"]));
         let request = requests.due().remove(0);
         let other = WitnessRequest { checkpoint: head(9), ..request.clone() };
-        assert!(matches!(requests.receive(&request, cosigned(&other)), ReplyOutcome::Failed(_)));
+        assert_matches!(requests.receive(&request, cosigned(&other)), ReplyOutcome::Failed(_));
     }
 }

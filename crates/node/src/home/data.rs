@@ -152,6 +152,8 @@ fn sync(folder: &Path) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use plenary_tests::disk::cut_before_each_sync;
 
     use super::*;
@@ -182,9 +184,9 @@ mod tests {
             assert!(!home.data().exists() && folder.path().join(name).exists());
         }
         let held = home.lock().unwrap();
-        assert!(matches!(home.set_ledger_aside(), Err(HomeError::Locked { .. })), "the node runs");
+        assert_matches!(home.set_ledger_aside(), Err(HomeError::Locked { .. }), "the node runs");
         drop(held);
-        assert!(matches!(home.set_ledger_aside(), Err(HomeError::Io { .. })), "there is none");
+        assert_matches!(home.set_ledger_aside(), Err(HomeError::Io { .. }), "there is none");
     }
 
     #[test]

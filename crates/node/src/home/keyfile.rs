@@ -117,6 +117,8 @@ pub fn create(path: &Path, secret: &SigningKey) -> Result<(), KeyFileError> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -126,7 +128,7 @@ mod tests {
         let secret = SigningKey::from_bytes(&[7; 32]);
         create(&path, &secret).unwrap();
         assert_eq!(read(&path).unwrap(), secret);
-        assert!(matches!(create(&path, &secret), Err(KeyFileError::Io { .. })));
+        assert_matches!(create(&path, &secret), Err(KeyFileError::Io { .. }));
         fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
         let error = read(&path).unwrap_err().to_string();
         assert!(error.contains("has mode 0640") && error.contains("do: chmod 600"), "{error}");
@@ -156,9 +158,9 @@ mod tests {
     fn a_file_that_is_no_key_is_named() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("key");
-        assert!(matches!(read(&path), Err(KeyFileError::Missing { .. })));
+        assert_matches!(read(&path), Err(KeyFileError::Missing { .. }));
         fs::write(&path, "secret").unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).unwrap();
-        assert!(matches!(read(&path), Err(KeyFileError::Format { .. })));
+        assert_matches!(read(&path), Err(KeyFileError::Format { .. }));
     }
 }

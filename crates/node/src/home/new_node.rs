@@ -31,6 +31,8 @@ impl Home {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -44,7 +46,7 @@ mod tests {
             made.iter().chain([&notes]).try_for_each(|path| home.write(path, b"new"))?;
             home.lock()
         });
-        assert!(matches!(failed, Err(HomeError::Locked { .. })), "{failed:?}");
+        assert_matches!(failed, Err(HomeError::Locked { .. }));
         assert!(made.iter().all(|path| !path.exists()) && !home.data().exists());
         assert!(home.journal().exists() && notes.exists());
     }

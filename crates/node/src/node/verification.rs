@@ -147,6 +147,7 @@ impl Verifiers {
 #[cfg(test)]
 mod tests {
     use std::{
+        assert_matches,
         fs::{self, DirEntry},
         time::Duration,
     };
@@ -219,6 +220,6 @@ mod tests {
         let [one, two] = [1, 2].map(|number| record("a", number));
         let forged = [one.file().line(), &two.file().bytes()[two.file().line().len()..]].concat();
         let result = Batch::of([two.file().bytes().to_vec(), forged]).finish();
-        assert!(matches!(result, Err(RecordError::Signature { number: 1, .. })), "{result:?}");
+        assert_matches!(result, Err(RecordError::Signature { number: 1, .. }));
     }
 }

@@ -226,7 +226,7 @@ async fn attend(mut stream: UnixStream) -> io::Result<(UnixStream, Option<Comman
 
 #[cfg(test)]
 mod tests {
-    use std::thread;
+    use std::{assert_matches, thread};
 
     use super::*;
 
@@ -251,7 +251,7 @@ mod tests {
         let long = folder.path().join("a".repeat(120));
         fs::create_dir(&long).unwrap();
         let home = Home::new(long);
-        assert!(matches!(send(&home, &Command::Stop), Err(AdminError::Silent { .. })));
+        assert_matches!(send(&home, &Command::Stop), Err(AdminError::Silent { .. }));
         drop(open(&home).unwrap());
         let listener = open(&home).unwrap();
         assert_eq!(fs::metadata(home.admin()).unwrap().permissions().mode() & 0o7777, 0o660);

@@ -436,7 +436,7 @@ pub(super) fn write_log(store: &Store, begins: Option<&Answer>, out: &mut dyn Wr
         frame(&answer.encode().map_err(io::Error::other)?)?;
         next = after;
     }
-    let mut checkpoint = view.latest_checkpoint()?.map(|checkpoint| checkpoint.text).unwrap_or_default();
+    let mut checkpoint = view.latest_checkpoint()?.map_or_default(|checkpoint| checkpoint.text);
     if let Some(begins) = begins {
         frame(&begins.encode().map_err(io::Error::other)?)?;
         // Its own validators have signed nothing yet.

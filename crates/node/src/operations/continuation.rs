@@ -75,7 +75,7 @@ impl Remains {
         let height = self.last.height.next().unwrap_or(Height::LAST);
         // Without a sound journal there is nothing to tell.
         let journal = JournalFile::open(&self.home.journal(), owner, height);
-        let entries = journal.map(|opened| opened.entries).unwrap_or_default();
+        let entries = journal.map_or_default(|opened| opened.entries);
         let mut found: Vec<RecordFile> = Vec::new();
         for entry in &entries {
             let (Entry::Proposal(proposal) | Entry::Withheld(proposal)) = entry else { continue };

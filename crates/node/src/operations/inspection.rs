@@ -159,7 +159,7 @@ fn vault(home: &Home, config: &VaultConfig, view: &View<'_>) -> Result<Option<BT
             continue;
         };
         let erasure = state::<Erasure>(view, &format!("{path}/erasure"))?;
-        let commitments = participant.map(|participant| participant.commitments).unwrap_or_default();
+        let commitments = participant.map_or_default(|participant| participant.commitments);
         let erased = erasure.as_ref().map(|erasure| &erasure.fields);
         let holding = vault.inspect(&Person { group, pid, commitments: &commitments, erased })?;
         if holding != Holding::default() {

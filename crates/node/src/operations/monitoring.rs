@@ -80,7 +80,7 @@ fn describe(word: &str, checks: &[Check], is_verbose: bool) -> String {
     let mut text = format!("{}{word}\n", if holds { "" } else { "not " });
     for check in checks.iter().filter(|check| is_verbose || !check.holds) {
         let word = if check.holds { "ok" } else { "FAIL" };
-        let since = check.since.map(|since| format!(", since {since}")).unwrap_or_default();
+        let since = check.since.map_or_default(|since| format!(", since {since}"));
         text.push_str(&format!("{word} {}: {}{since}\n", check.name, check.words));
     }
     text

@@ -163,13 +163,11 @@ impl Writer<'_> {
                 let it: Deliverable =
                     reader.noun(&format!("{group}/{}", number.split('-').next().unwrap_or_default()))?;
                 let (zone, open) = (self.group(group)?.zone, it.call.filter(|call| call.standing == "open"));
-                let ends =
-                    open.map(|call| format!("The call ends: {}\n", local(&zone, call.closes.0))).unwrap_or_default();
+                let ends = open.map_or_default(|call| format!("The call ends: {}\n", local(&zone, call.closes.0)));
                 let result = ["result", "disposition"]
                     .into_iter()
                     .find_map(field)
-                    .map(|it| format!("Outcome: {it}\n"))
-                    .unwrap_or_default();
+                    .map_or_default(|it| format!("Outcome: {it}\n"));
                 let what = if topic == Topic::Calls {
                     format!("The call on {}", it.id)
                 } else {

@@ -121,7 +121,7 @@ impl Relay {
 
     /// Connects and signs in, and sends nothing.
     pub fn check(&self) -> Result<(), RelayError> {
-        self.transport.test_connection()?.then_some(()).ok_or_else(|| RelayError::Unreachable("it hangs up".into()))
+        self.transport.test_connection()?.ok_or_else(|| RelayError::Unreachable("it hangs up".into()))
     }
 
     pub(super) fn send(&self, Envelope { address, id, letter, unsubscribe }: Envelope) -> Result<(), RelayError> {

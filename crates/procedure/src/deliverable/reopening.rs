@@ -78,7 +78,7 @@ pub(crate) fn reopen(act: &mut Act<'_>) -> Result<(), Stop> {
     }
     deliverable.information.push(information);
     deliverable::put_back(&mut deliverable);
-    let reopened = deliverable.reopens.as_ref().map(ToString::to_string).unwrap_or_default();
+    let reopened = deliverable.reopens.as_ref().map_or_default(ToString::to_string);
     act.find(
         &rules::R108,
         Finding::Met,

@@ -1,6 +1,6 @@
 //! A ledger in memory: what history is replayed on, outside a node.
 
-use std::{collections::BTreeMap, convert::Infallible, sync::Arc};
+use std::{collections::BTreeMap, sync::Arc};
 
 use plenary_core::{Digest, Nodes, Subject, TreeNodes as _};
 
@@ -30,7 +30,7 @@ pub struct Memory {
 
 impl Memory {
     /// The ledger after its genesis block.
-    pub fn founded(ledger: &Ledger) -> Result<Self, ExecuteError<Infallible>> {
+    pub fn founded(ledger: &Ledger) -> Result<Self, ExecuteError<!>> {
         let delta = execute::genesis(ledger)?;
         let mut memory = Self {
             head: delta.head,
@@ -58,33 +58,33 @@ impl Memory {
 }
 
 impl Base for Memory {
-    type Error = Infallible;
+    type Error = !;
 
     fn head(&self) -> Head {
         self.head
     }
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         Ok(self.states.get(subject).cloned())
     }
 
-    fn slot(&self, subject: &Subject) -> Result<Option<Slot>, Infallible> {
+    fn slot(&self, subject: &Subject) -> Result<Option<Slot>, !> {
         Ok(self.slots.get(subject).copied())
     }
 
-    fn record_index(&self, id: &Digest) -> Result<Option<u64>, Infallible> {
+    fn record_index(&self, id: &Digest) -> Result<Option<u64>, !> {
         Ok(self.records.get(id).copied())
     }
 
-    fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, !> {
         Ok(usize::try_from(index).ok().and_then(|index| self.entries.get(index)).cloned())
     }
 
-    fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Infallible> {
+    fn log_node(&self, level: u8, index: u64) -> Result<Option<Digest>, !> {
         self.log_nodes.node(level, index)
     }
 
-    fn slot_node(&self, level: u8, index: u64) -> Result<Option<Digest>, Infallible> {
+    fn slot_node(&self, level: u8, index: u64) -> Result<Option<Digest>, !> {
         self.slot_nodes.node(level, index)
     }
 }

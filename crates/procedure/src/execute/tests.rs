@@ -1,5 +1,7 @@
 //! Blocks on a ledger in memory.
 
+use std::assert_matches;
+
 use ed25519_dalek::SigningKey;
 use plenary_core::{
     Authority, GenesisValidator, MemberKey, Name, Outcome, Record, RecordEntry, Seal, Signer,
@@ -298,7 +300,7 @@ fn every_field_of_a_header_is_checked() {
     }
     let mut early = block;
     early.header.time = base.head.time;
-    assert!(matches!(refusal(&ledger, &base, &early, &[&a]), BlockRefusal::Time { .. }));
+    assert_matches!(refusal(&ledger, &base, &early, &[&a]), BlockRefusal::Time { .. });
 }
 
 #[test]
@@ -332,7 +334,7 @@ fn a_replay_ledger_plays_records_in_the_order_of_their_signatures() {
     assert_eq!((block.records.len(), block.header.time), (1, moment(NOON)));
     let mut other = block.clone();
     other.header.time = moment(LATER);
-    assert!(matches!(refusal(&ledger, &base, &other, &[&early]), BlockRefusal::Time { .. }));
+    assert_matches!(refusal(&ledger, &base, &other, &[&early]), BlockRefusal::Time { .. });
     base.take(delta);
     let same = registration(&ledger, "same", NOON);
     let (block, delta) = proposed(&ledger, &base, LATER, &[&late, &same]);

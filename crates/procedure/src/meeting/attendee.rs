@@ -12,8 +12,6 @@
 //! an entry and its place computes the root again, and compares it with the one
 //! on the ledger.
 
-use std::convert::Infallible;
-
 use plenary_core::{
     Digest, InclusionProof, JsonError, Nodes, Object, ProofError, Salt, Tree, TreeError, TreeHead, json, merkle,
 };
@@ -93,7 +91,7 @@ impl Attendee {
 }
 
 /// The root of a list, and what proves each of its entries.
-pub fn prove(attendees: &[Attendee]) -> Result<(Digest, Vec<Listed>), TreeError<Infallible>> {
+pub fn prove(attendees: &[Attendee]) -> Result<(Digest, Vec<Listed>), TreeError<!>> {
     let mut tree = Tree::open(Nodes::new(), 0);
     for attendee in attendees {
         tree.append(merkle::leaf_hash(attendee.entry().as_bytes()))?;

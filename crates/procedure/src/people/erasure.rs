@@ -148,7 +148,7 @@ pub(crate) fn request(act: &mut Act<'_>) -> Result<(), Stop> {
     check_requester(act, pid, &participant)?;
     let subject = act.subject(&format!("participant/{pid}/erasure"))?;
     let known = act.load::<Erasure>(&subject)?;
-    let mut fields = known.map(|known| known.fields).unwrap_or_default();
+    let mut fields = known.map_or_default(|known| known.fields);
     let before = fields.len();
     fields.extend(body.scope.fields());
     if before == fields.len() {

@@ -256,7 +256,7 @@ fn duties(act: &mut Act<'_>, pid: &Pid) -> Result<Duties, Stop> {
 }
 
 fn name_of(path: &str) -> &str {
-    path.strip_prefix("role/").unwrap_or(path)
+    path.trim_prefix("role/")
 }
 
 /// The roles that `pid` holds at ledger time, such as `chair` or `editor/D1.1`.

@@ -207,7 +207,7 @@ fn others_keys<'a>(name: &'a Name, validators: &'a Validators) -> impl Iterator<
     let epochs = [Some(&validators.present), validators.next.as_ref()].into_iter().flatten();
     let of_seat = |seat: &Seat| [*seat.key.0.as_bytes(), *seat.peer.0.as_bytes()];
     let of_policy = move |epoch: &Epoch| {
-        let seats = epoch.policy().map(|policy| policy.seats().to_vec()).unwrap_or_default();
+        let seats = epoch.policy().map_or_default(|policy| policy.seats().to_vec());
         let others = seats.into_iter().filter(move |seat| seat.name != name.as_str());
         others.flat_map(|seat| [*seat.log.public(), *seat.cosigner.public()]).collect::<Vec<_>>()
     };

@@ -3,7 +3,6 @@
 use std::{
     cell::RefCell,
     collections::{BTreeMap, BTreeSet},
-    convert::Infallible,
 };
 
 use plenary_core::{
@@ -42,20 +41,20 @@ struct States {
 }
 
 impl View for States {
-    type Error = Infallible;
+    type Error = !;
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         self.asked.borrow_mut().insert(subject.clone());
         // By way of its encoding, as a store would hand it out.
         let bytes = self.states.get(subject).map(|state| state.encode().unwrap());
         Ok(bytes.map(|bytes| SubjectState::decode(&bytes).unwrap()))
     }
 
-    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, !> {
         Ok(self.entries.get(record).cloned())
     }
 
-    fn chain_length(&self, subject: &Subject) -> Result<u64, Infallible> {
+    fn chain_length(&self, subject: &Subject) -> Result<u64, !> {
         Ok(self.lengths.get(subject).copied().unwrap_or(0))
     }
 }
@@ -101,7 +100,7 @@ pub(crate) struct Bench {
 
 /// What is asked of a body's form before it is signed is what the ledger asks.
 #[allow(clippy::wildcard_enum_match_arm, reason = "a test looks at two refusals of many")]
-fn check_form(file: &RecordFile, applied: &Result<Applied, ApplyError<Infallible>>) {
+fn check_form(file: &RecordFile, applied: &Result<Applied, ApplyError<!>>) {
     let Some(record_type) = RecordType::parse(&file.record().record_type) else { return };
     let checked = record_type.check(&file.record().body);
     match applied {
@@ -186,14 +185,14 @@ impl Bench {
         }
         check_form(file, &applied);
         let edition = self.edition;
-        let cites = |clause: &str| edition.map(|_| format!(" cites=\"{clause}\"")).unwrap_or_default();
+        let cites = |clause: &str| edition.map_or_default(|_| format!(" cites=\"{clause}\""));
         match applied {
             Ok(applied) => {
                 let changed: Vec<&Subject> = applied.changes.iter().map(|(subject, _)| subject).collect();
                 assert_eq!(changed, applied.subjects.iter().collect::<Vec<_>>(), "each subject changes once, in order");
                 assert!(applied.subjects.iter().all(|subject| applied.reads.contains(subject)));
                 check_reach(file, &applied);
-                let number = applied.number.as_ref().map(|number| format!(" {number}")).unwrap_or_default();
+                let number = applied.number.as_ref().map_or_default(|number| format!(" {number}"));
                 let mut lines = vec![format!("accepted{number}")];
                 for finding in &applied.findings {
                     let (facts, cites) = (facts(&finding.facts), cites(&finding.clause));
@@ -211,7 +210,7 @@ impl Bench {
                 let (code, cites) = (refusal.category().code(), cites(&refusal.clause()));
                 format!("refused {rule} {reason} {code}{cites}\n{message}\n-> {}", refusal.remedy())
             }
-            Err(ApplyError::View(error)) => match error {},
+            Err(ApplyError::View(error)) => error,
         }
     }
 }

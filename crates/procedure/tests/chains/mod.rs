@@ -116,7 +116,7 @@ pub(crate) fn left_out(record: &Record, joined: &BTreeSet<Subject>, known: &impl
     for (field, value) in &record.body {
         collect(field, value, &mut texts);
     }
-    let group = record.group.as_ref().map(ToString::to_string).unwrap_or_default();
+    let group = record.group.as_ref().map_or_default(ToString::to_string);
     let mut left_out = BTreeSet::new();
     let is_about_record = ["record.correct", "record.void"].contains(&record.record_type.as_str());
     for (field, text) in texts {

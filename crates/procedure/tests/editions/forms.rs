@@ -46,7 +46,7 @@ fn paths(value: &Value, path: &str) -> Vec<String> {
         Value::Object(object) => {
             object.iter().flat_map(|(field, value)| paths(value, &format!("{path}/{field}"))).collect()
         }
-        Value::Array(list) => list.first().map(|first| paths(first, &format!("{path}/0"))).unwrap_or_default(),
+        Value::Array(list) => list.first().map_or_default(|first| paths(first, &format!("{path}/0"))),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Vec::new(),
     };
     [vec![path.to_owned()], within].concat()

@@ -1,6 +1,6 @@
 //! Records one by one, each on the state that those before it have left.
 
-use std::{collections::BTreeMap, convert::Infallible, rc::Rc};
+use std::{collections::BTreeMap, rc::Rc};
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{
@@ -37,17 +37,17 @@ struct Held {
 }
 
 impl View for Held {
-    type Error = Infallible;
+    type Error = !;
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         Ok(self.states.get(subject).map(|bytes| SubjectState::decode(bytes).unwrap()))
     }
 
-    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, !> {
         Ok(self.entries.get(record).map(|entry| entry.to_vec()))
     }
 
-    fn chain_length(&self, subject: &Subject) -> Result<u64, Infallible> {
+    fn chain_length(&self, subject: &Subject) -> Result<u64, !> {
         Ok(self.lengths.get(subject).copied().unwrap_or_default())
     }
 }
@@ -206,7 +206,7 @@ pub(crate) fn say(text: &Text) -> Vec<String> {
                 said
             }
             Err(ApplyError::Refused(refusal)) => refused(&refusal),
-            Err(ApplyError::View(never)) => match never {},
+            Err(ApplyError::View(never)) => never,
         });
     }
     said

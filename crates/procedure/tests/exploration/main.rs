@@ -187,7 +187,7 @@ fn hold_by_chance(name: &str, usual: u64, events_max: usize, starts: Vec<Vec<&'s
         }
         Err(played) => panic!(
             "seed {seed}: {}\n{}\nagain: SEED={seed} CASES={cases} cargo test --release -p plenary-procedure --test exploration {name}",
-            played.violation.map(|(violation, _)| violation.to_string()).unwrap_or_default(),
+            played.violation.map_or_default(|(violation, _)| violation.to_string()),
             played.accepted.join("\n"),
         ),
     }

@@ -2,7 +2,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    convert::Infallible,
     rc::Rc,
 };
 
@@ -73,17 +72,17 @@ pub(crate) struct World {
 struct Stored<'a>(&'a World);
 
 impl View for Stored<'_> {
-    type Error = Infallible;
+    type Error = !;
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         Ok(self.0.known(subject).map(|known| known.state.clone()))
     }
 
-    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, !> {
         Ok(self.0.entry(record))
     }
 
-    fn chain_length(&self, subject: &Subject) -> Result<u64, Infallible> {
+    fn chain_length(&self, subject: &Subject) -> Result<u64, !> {
         Ok(self.0.known(subject).map_or(0, |known| known.length))
     }
 }
@@ -225,7 +224,7 @@ impl World {
     pub(crate) fn take(&self, file: &RecordFile, context: &Context, fault: Fault) -> (Taken, Vec<Violation>) {
         let applied = match apply(file, context, &Stored(self)) {
             Ok(applied) => applied,
-            Err(ApplyError::View(error)) => match error {},
+            Err(ApplyError::View(error)) => error,
             Err(ApplyError::Refused(refusal)) => return (Taken::Refused(refusal), Vec::new()),
         };
         let mut violations = Vec::new();

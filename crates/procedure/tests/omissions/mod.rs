@@ -5,10 +5,7 @@
 //! it. The rules take what is not there for none, at times rightly: so some
 //! chain that the record needs in any case must be among those.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    convert::Infallible,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use plenary_core::{
     hash::Digest,
@@ -37,18 +34,18 @@ struct Without<'a, V> {
     records: BTreeSet<Digest>,
 }
 
-impl<V: View<Error = Infallible>> View for Without<'_, V> {
-    type Error = Infallible;
+impl<V: View<Error = !>> View for Without<'_, V> {
+    type Error = !;
 
-    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, Infallible> {
+    fn state(&self, subject: &Subject) -> Result<Option<SubjectState>, !> {
         if self.subjects.contains(subject) { Ok(None) } else { self.view.state(subject) }
     }
 
-    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, Infallible> {
+    fn entry(&self, record: &Digest) -> Result<Option<Vec<u8>>, !> {
         if self.records.contains(record) { Ok(None) } else { self.view.entry(record) }
     }
 
-    fn chain_length(&self, subject: &Subject) -> Result<u64, Infallible> {
+    fn chain_length(&self, subject: &Subject) -> Result<u64, !> {
         if self.subjects.contains(subject) { Ok(0) } else { self.view.chain_length(subject) }
     }
 }
@@ -73,7 +70,7 @@ impl<'a, V> Without<'a, V> {
 }
 
 /// The subjects among `asked` that can be left out, so that the record is taken and nothing that it needs is missing.
-pub(crate) fn unnoticed<V: View<Error = Infallible>>(
+pub(crate) fn unnoticed<V: View<Error = !>>(
     (file, context): (&RecordFile, &Context),
     view: &V,
     joined: &Joined,
@@ -96,7 +93,7 @@ pub(crate) fn unnoticed<V: View<Error = Infallible>>(
 
 /// The chains by which signers are judged, which check 8 of a dossier asks for.
 fn of_signers(record: &Record) -> Vec<Subject> {
-    let group = record.group.as_ref().map(ToString::to_string).unwrap_or_default();
+    let group = record.group.as_ref().map_or_default(ToString::to_string);
     let names = record.signers.iter().flat_map(|signer| {
         let (role, who) = (&signer.role, &signer.who);
         [format!("organization/{who}"), format!("{group}/participant/{who}"), format!("{group}/role/{role}")]

@@ -98,10 +98,7 @@ fn quoted(names: &[&str], epoch: u64, height: u64, signers: usize) -> (Checkpoin
 }
 
 fn words<'a>(body: &'a Value, field: &str) -> Vec<&'a str> {
-    body.get(field)
-        .and_then(Value::as_array)
-        .map(|list| list.iter().filter_map(Value::as_str).collect())
-        .unwrap_or_default()
+    body.get(field).and_then(Value::as_array).map_or_default(|list| list.iter().filter_map(Value::as_str).collect())
 }
 
 fn take(body: &mut Value, field: &str) -> Option<Value> {

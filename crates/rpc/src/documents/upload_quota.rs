@@ -18,7 +18,7 @@ impl UploadQuota {
     pub(crate) fn allows(&self, who: &Requester, more: u64, now: Instant) -> bool {
         let mut sent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         sent.retain(|_, (since, _)| now.saturating_duration_since(*since) < limits::UNNAMED_TIME);
-        let sum = sent.get(who).map(|(_, sum)| *sum).unwrap_or_default();
+        let sum = sent.get(who).map_or_default(|(_, sum)| *sum);
         sum.saturating_add(more) <= limits::UNNAMED_BYTES_MAX
     }
 

@@ -140,7 +140,7 @@ pub(crate) fn find<T: Shown>(view: &dyn View, arguments: &Arguments) -> Result<F
 /// The subject that an id such as `fg-dlt/D1.1` or `D1.1` means.
 pub(crate) fn find_id<T: Shown>(view: &dyn View, id: &str) -> Result<Found<T>, Fault> {
     let (group, id) = subjects::locate(view, id)?;
-    let leaf = T::LEAF.map(|leaf| format!("/{leaf}")).unwrap_or_default();
+    let leaf = T::LEAF.map_or_default(|leaf| format!("/{leaf}"));
     let found = subjects::state::<T>(view, &format!("{group}/{}/{id}{leaf}", T::FOLDER))?;
     let absent = || Fault::new(T::ABSENT, format!("the group has no such {}", T::WORD));
     let (subject, state) = found.ok_or_else(absent)?;

@@ -56,8 +56,8 @@ impl Connection {
         let now = Instant::now();
         if let Poll::Ready(written) = written {
             self.idle.await_reading(None);
-            let waited = self.waiting.take().map(|(since, _)| now.saturating_duration_since(since)).unwrap_or_default();
-            let restored = written.as_ref().map(|bytes| slowest(*bytes)).unwrap_or_default();
+            let waited = self.waiting.take().map_or_default(|(since, _)| now.saturating_duration_since(since));
+            let restored = written.as_ref().map_or_default(|bytes| slowest(*bytes));
             self.patience = self.patience.saturating_sub(waited).saturating_add(restored).min(limits::WRITE_STALL);
             return Poll::Ready(written);
         }
@@ -139,7 +139,7 @@ pub(crate) struct Stop(pub(crate) Option<watch::Receiver<()>>);
 impl Stop {
     /// The one of the connection that a request came over.
     pub(crate) fn of(extensions: &Extensions) -> Self {
-        Common::of(extensions).map(|common| common.stop.clone()).unwrap_or_default()
+        Common::of(extensions).map_or_default(|common| common.stop.clone())
     }
 
     /// Waits until the server stops.

@@ -1,7 +1,7 @@
 //! The endpoint `/rpc`: bodies are bounded and their calls counted here, and
 //! whatever is wrong with one as a whole is refused here.
 
-use std::{convert::Infallible, net::IpAddr, sync::Arc};
+use std::{net::IpAddr, sync::Arc};
 
 use axum::{
     body::{Body, Bytes},
@@ -291,12 +291,4 @@ pub(crate) fn check_origin(headers: &HeaderMap) -> Result<(), Box<Response>> {
     }
     let fault = Fault::new(Reason::FOREIGN_ORIGIN, "the call comes from a page of another site");
     Err(Box::new(refuse(StatusCode::FORBIDDEN, fault, None)))
-}
-
-/// Turns what cannot fail into its answer.
-pub(crate) fn certain(response: Result<Response, Infallible>) -> Response {
-    match response {
-        Ok(response) => response,
-        Err(never) => match never {},
-    }
 }

@@ -3,7 +3,7 @@
 //! Server-Sent Events, where each has the place after it as its id: a browser
 //! that was cut off comes back with the last one, and the log is read from there.
 
-use std::{convert::Infallible, net::IpAddr, sync::Arc};
+use std::{net::IpAddr, sync::Arc};
 
 use axum::{
     body::{Body, Bytes},
@@ -88,7 +88,7 @@ impl EventStream {
     fn respond(self) -> Response {
         // The place comes first, so that a client that is cut off before the first event misses nothing.
         let begin = format!("retry: {RETRY_MS}\nid: {}\n\n", self.follower.cursor());
-        let begin = stream::iter([Ok::<_, Infallible>(Bytes::from(begin))]);
+        let begin = stream::iter([Ok::<_, !>(Bytes::from(begin))]);
         let body = Body::from_stream(stream::StreamExt::chain(begin, stream::unfold(self, Self::tell)));
         let mut response = (StatusCode::OK, body).into_response();
         response::harden(response.headers_mut());
@@ -99,7 +99,7 @@ impl EventStream {
     }
 
     /// What is sent next. It is asked for when the client has taken what came before.
-    async fn tell(mut self) -> Option<(Result<Bytes, Infallible>, Self)> {
+    async fn tell(mut self) -> Option<(Result<Bytes, !>, Self)> {
         if self.has_ended {
             return None;
         }

@@ -15,7 +15,7 @@ use crate::{
     fault::Fault,
     limits::client::{self, Client},
     reason::Reason,
-    server::{endpoint, host::Hosts, response},
+    server::{host::Hosts, response},
 };
 
 /// Routes that are open only to requests for the names that the node answers to; each counts for whom it is made.
@@ -45,7 +45,8 @@ impl Guard {
         let target = request.uri().authority().map(|authority| authority.as_str());
         let is_own = host.is_some_and(|host| hosts.admits(host)) && target.is_none_or(|target| hosts.admits(target));
         if is_own && is_single {
-            return endpoint::certain(router.oneshot(request).await);
+            let Ok(response) = router.oneshot(request).await;
+            return response;
         }
         let fault = Fault::new(Reason::UNKNOWN_HOST, hosts.refusal(host));
         response::refuse_at(request.uri().path(), StatusCode::MISDIRECTED_REQUEST, fault)

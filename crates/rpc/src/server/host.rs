@@ -104,7 +104,7 @@ impl Hosts {
 /// The host name in a public URL, which has a scheme before it, and after it a port at most.
 pub fn public_host(url: &str) -> Result<String, PublicUrlError> {
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
-    let authority = rest.map(|rest| rest.strip_suffix('/').unwrap_or(rest)).ok_or(PublicUrlError)?;
+    let authority = rest.map(|rest| rest.trim_suffix('/')).ok_or(PublicUrlError)?;
     host_of(authority).map(|host| host.to_ascii_lowercase()).ok_or(PublicUrlError)
 }
 

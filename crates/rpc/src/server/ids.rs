@@ -24,7 +24,7 @@ pub(crate) fn hide(calls: &[u8]) -> Option<String> {
 
 /// The answer to such a body, with the ids as they came.
 pub(crate) fn restore(answers: &[u8]) -> Option<String> {
-    replace(answers, |id| Some(format!("-{}", id.strip_prefix(MARK)?.strip_suffix('"')?.parse::<u64>().ok()?)))
+    replace(answers, |id| Some(format!("-{}", id.strip_circumfix(MARK, '"')?.parse::<u64>().ok()?)))
 }
 
 /// Changes ids where they stand, so that all else stays as it is, right or wrong.

@@ -1,6 +1,7 @@
 //! Documents over HTTP: sent, gone on with, read by those who may, and refused to others.
 
 use std::{
+    assert_matches,
     io::Write as _,
     sync::Arc,
     time::{Duration, SystemTime},
@@ -52,7 +53,7 @@ struct Reply {
 
 impl Reply {
     fn header(&self, name: &str) -> &str {
-        self.headers.get(name).map(|value| value.to_str().unwrap()).unwrap_or_default()
+        self.headers.get(name).map_or_default(|value| value.to_str().unwrap())
     }
 
     fn reason(&self) -> String {
@@ -302,7 +303,7 @@ async fn strangers_learn_nothing_of_documents_from_a_node_for_members() {
     let client = Client::new(&running.url()).unwrap();
     for digest in [digest, Digest::of(b"unknown")] {
         let stranger = client.document_standing(&digest).await;
-        assert!(matches!(&stranger, Err(ClientError::Refused { data, .. }) if data.reason == "not_signed"));
+        assert_matches!(&stranger, Err(ClientError::Refused { data, .. }) if data.reason == "not_signed");
     }
     client.pass().name("tsb");
     let outgoing = Outgoing { digest: &digest, file: &file, size: 13, from: 0 };

@@ -73,7 +73,7 @@ struct Sent {
 impl Stream {
     async fn open(running: &Running, query: &str, last: Option<&str>) -> Self {
         let mut stream = running.connect().await;
-        let last = last.map(|last| format!("last-event-id: {last}\r\n")).unwrap_or_default();
+        let last = last.map_or_default(|last| format!("last-event-id: {last}\r\n"));
         let request = format!("GET /events{query} HTTP/1.1\r\nhost: {}\r\n{last}\r\n", running.address);
         stream.write_all(request.as_bytes()).await.unwrap();
         let mut lines = BufReader::new(stream).lines();

@@ -1,5 +1,7 @@
 //! A node that only members read.
 
+use std::assert_matches;
+
 use axum::{Router, body::Body, http::Request, response::Response};
 use http_body_util::BodyExt as _;
 use plenary_core::{signature::sign, tile::Tile};
@@ -54,7 +56,7 @@ async fn the_client_is_told_what_to_sign_for_each_call() {
     let running = start_with(members_only(open(&view), view, generous()).unwrap()).await;
     let client = Client::new(&running.url()).unwrap();
     let unnamed = client.head().await;
-    assert!(matches!(&unnamed, Err(ClientError::Refused { data, .. }) if data.reason == "not_signed"), "{unnamed:?}");
+    assert_matches!(&unnamed, Err(ClientError::Refused { data, .. }) if data.reason == "not_signed");
     client.pass().name("tsb");
     for _ in 0..2 {
         let Err(ClientError::Unsigned { text, .. }) = client.head().await else { panic!("it was not signed") };

@@ -1,6 +1,6 @@
 //! The client's own side of documents, before nodes that are slow, full or up to no good.
 
-use std::io::Write as _;
+use std::{assert_matches, io::Write as _};
 
 use plenary_core::hash::Digest;
 use plenary_procedure::state::Visibility;
@@ -79,7 +79,7 @@ async fn what_does_not_end_is_refused_as_it_comes() {
         Ok(())
     };
     let got = client.get_document(&Digest::ZERO, 7..12, &mut keep).await;
-    assert!(matches!(got, Err(ClientError::Protocol { problem: ProtocolProblem::TooLong, .. })), "{got:?}");
+    assert_matches!(got, Err(ClientError::Protocol { problem: ProtocolProblem::TooLong, .. }));
     assert!(kept <= 12, "{kept}");
 }
 

@@ -1,6 +1,6 @@
 //! What the server bears: other hosts' names, floods, and clients that stall.
 
-use std::{future::pending, net::SocketAddr, sync::Arc, time::Duration};
+use std::{assert_matches, future::pending, net::SocketAddr, sync::Arc, time::Duration};
 
 use axum::{Router, body::Body, http::Request};
 use futures_util::future::join_all;
@@ -248,7 +248,7 @@ async fn the_client_says_why_there_is_no_answer() {
     let url = client.url();
     assert_eq!(client.head().await, Err(ClientError::Unreachable(url)));
     for url in ["localhost:8645", "http://", "http://u@localhost", "http://a/b"] {
-        assert!(matches!(Client::new(url), Err(ClientError::Address(_))), "{url}");
+        assert_matches!(Client::new(url), Err(ClientError::Address(_)), "{url}");
     }
 }
 
@@ -313,7 +313,7 @@ async fn the_client_sends_many_records_at_once() {
     let id = |name| Some(registration(view.id(), name).id());
     assert_eq!(ids, [id("org-0000"), None, id("org-2")]);
     let whole = client.submit_all(&[texts[1].as_str(); 101]).await;
-    assert!(matches!(&whole, Err(ClientError::Refused { data, .. }) if data.reason == "batch_too_large"), "{whole:?}");
+    assert_matches!(&whole, Err(ClientError::Refused { data, .. }) if data.reason == "batch_too_large");
 }
 
 #[tokio::test]

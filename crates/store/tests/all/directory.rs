@@ -1,6 +1,6 @@
 //! Directories that are not what the operator thinks.
 
-use std::{fs, path::Path};
+use std::{assert_matches, fs, path::Path};
 
 use plenary_core::{block::TreeHead, hash::Digest};
 use plenary_procedure::execute;
@@ -166,7 +166,7 @@ fn a_copy_is_a_ledger_of_its_own() {
     assert_eq!(copied.verify().unwrap().blocks, 5);
     commit(&copied, &[&[MEETING]]);
     assert_eq!(store.verify().unwrap().blocks, 7);
-    assert!(matches!(store.copy_to(&copy), Err(Error::Copy { .. })));
+    assert_matches!(store.copy_to(&copy), Err(Error::Copy { .. }));
 }
 
 #[test]

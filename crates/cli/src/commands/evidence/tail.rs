@@ -64,6 +64,6 @@ fn filter(args: &TailArgs, session: &Session<'_>) -> Result<Object, Problem> {
 fn line(event: &LedgerEvent, has_several_groups: bool) -> String {
     let record = &event.record;
     let number = record::number(record, has_several_groups);
-    let number = number.map(|number| format!(" {}", plain(&number))).unwrap_or_default();
+    let number = number.map_or_default(|number| format!(" {}", plain(&number)));
     format!("{}  {}  {}{number} by {}", event.cursor, record.time, plain(&record.record_type), record::signers(record))
 }

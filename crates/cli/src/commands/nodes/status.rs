@@ -90,7 +90,7 @@ fn checks(health: &Health) -> String {
             (true, Some(_)) => "warn",
             (false, _) => "FAIL",
         };
-        let since = check.since.map(|since| format!(", since {since}")).unwrap_or_default();
+        let since = check.since.map_or_default(|since| format!(", since {since}"));
         text.push_str(&format!("  {word:<4}  {}: {}{since}\n", plain(&check.name), plain(&check.words)));
     }
     text

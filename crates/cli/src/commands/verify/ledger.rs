@@ -267,7 +267,7 @@ fn block(
         // The header says what the node's entries make.
         ExecuteError::Refused(BlockRefusal::Header(what)) => differs(what),
         ExecuteError::Refused(refusal) => Unverified::Block { height, refusal: Box::new(refusal) },
-        ExecuteError::Base(never) => match never {},
+        ExecuteError::Base(never) => never,
         ExecuteError::Unsound(what) => Problem::Defect(what).into(),
         ExecuteError::Edition(missing) => Unverified::Edition { height, missing },
     })?;

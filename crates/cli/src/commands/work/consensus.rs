@@ -191,7 +191,7 @@ pub fn transmit(args: &TransmitArgs, session: &Session<'_>, screen: &mut Screen<
         parent_starts: Text(parse("--starts", &args.starts)?),
         document: args.document.as_deref().map(|name| parse("--document", name).map(Text)).transpose()?,
     };
-    let first = args.ids.first().map(String::as_str).unwrap_or_default();
+    let first = args.ids.first().map_or_default(String::as_str);
     send(RecordType::TRANSMIT, CHAIR_AND_SECRETARIAT, (first, &body), (session, screen))
 }
 

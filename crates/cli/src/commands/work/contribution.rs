@@ -84,7 +84,7 @@ fn submit(args: &SubmitArgs, session: &Session<'_>, screen: &mut Screen<'_>) -> 
 
 /// A receipt goes beside the first file; that is what the person checks next.
 fn after(files: &[PathBuf]) -> FollowUp {
-    let next = files.first().map_or_else(String::new, |file| format!("plenary verify {}", quoted(file)));
+    let next = files.first().map_or_default(|file| format!("plenary verify {}", quoted(file)));
     FollowUp { document: files.first().cloned(), next }
 }
 

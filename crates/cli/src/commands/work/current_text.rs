@@ -126,6 +126,6 @@ pub fn get<T: Named + DeserializeOwned>(
     }
     let shown = |(file, path): (&File, &PathBuf)| json!({ "file": path.display().to_string(), "document": file.digest.to_string(), "bytes": file.bytes });
     screen.json(&files.iter().zip(&written).map(shown).collect::<Vec<_>>())?;
-    let first = written.first().map(quoted).unwrap_or_default();
+    let first = written.first().map_or_default(quoted);
     screen.done(&format!("plenary receipt get {first}"))
 }

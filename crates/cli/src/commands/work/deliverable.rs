@@ -138,7 +138,7 @@ fn describe(deliverable: &Deliverable, positions: &[PositionLine], clauses: &BTr
 
 fn describe_objection(objection: &ObjectionLine, clause: Option<&String>) -> String {
     let ObjectionLine { id, by, standing, disposition, responses, .. } = objection;
-    let clause = clause.map(|clause| format!(" to clause {}", plain(clause))).unwrap_or_default();
+    let clause = clause.map_or_default(|clause| format!(" to clause {}", plain(clause)));
     let ending = plain(disposition.as_ref().unwrap_or(standing));
     format!("  objection {}{clause} by {}: {ending}, {responses} replies\n", plain(id), plain(by))
 }
@@ -160,7 +160,7 @@ fn more(deliverable: &Deliverable) -> Vec<Fact> {
         ("challenge", Some(format!("{} of {} by {} ({}): {result}", it.id, it.call, it.by, it.ground)))
     }));
     facts.extend(interests.iter().map(|it| {
-        let about = it.objection.as_ref().map(|objection| format!(", in {objection}")).unwrap_or_default();
+        let about = it.objection.as_ref().map_or_default(|objection| format!(", in {objection}"));
         ("interest", Some(format!("{}: {}{about}", it.who, it.nature)))
     }));
     facts.extend(patents.iter().map(|patent| ("patents", Some(ipr::declared(patent)))));

@@ -152,7 +152,7 @@ fn check_turn(partial: &PartialRecord, session: &Session<'_>) -> Result<(), Prob
 /// What is about to be signed, in words and with every field.
 fn describe(partial: &PartialRecord) -> String {
     let record = partial.record();
-    let group = record.group.as_ref().map_or_else(String::new, |group| format!(" of {group}"));
+    let group = record.group.as_ref().map_or_default(|group| format!(" of {group}"));
     format!(
         "record     {}\ntype       {}{group}\nhappened   {}\nexpires    {}\n{}",
         partial.id(),

@@ -92,7 +92,7 @@ impl Post {
                 stream.write_all(b"354 go on\r\n").ok()?;
                 let mut data = String::new();
                 while let Some(line) = Some(lines.next()?).filter(|line| line != ".") {
-                    data.extend([line.strip_prefix('.').unwrap_or(&line), "\r\n"]);
+                    data.extend([line.trim_prefix('.'), "\r\n"]);
                 }
                 if !self.keep(Mail::read(to.clone(), &data)) {
                     return lines.next().map(drop);

@@ -200,7 +200,7 @@ impl<'a> Comparison<'a> {
         let mut found: Vec<&Person> = self.directory.people.iter().filter(has_it).collect();
         if found.is_empty() {
             let organization = row.cell("organization").map(|called| self.registered(called)).transpose()?;
-            found = row.name().map(|name| self.directory.named(&name)).unwrap_or_default();
+            found = row.name().map_or_default(|name| self.directory.named(&name));
             found.retain(|it| organization.is_none_or(|own| it.organization.as_ref() == Some(&own.id)));
         }
         match found.as_slice() {
@@ -229,7 +229,7 @@ impl<'a> Comparison<'a> {
             return agrees("category", category, known.category, remedy).map(|()| None);
         }
         let organization = stated.or_else(|| self.directory.organization(row.cell("affiliation")?).ok()?);
-        let usual = organization.map(standing_of).unwrap_or_default();
+        let usual = organization.map_or_default(standing_of);
         let (country, category) =
             (Text(needed("country", country.or(usual.0))?), needed("category", category.or(usual.1))?);
         if !self.annex.admits(&country) {
@@ -307,7 +307,7 @@ impl<'a> Comparison<'a> {
             ("received", self.received(row, &meeting)?),
         ];
         fields.extend(before.map(|mode| ("instead_of", mode.as_str().into())));
-        let change = before.map(|mode| format!(" instead of {}", mode.as_str())).unwrap_or_default();
+        let change = before.map_or_default(|mode| format!(" instead of {}", mode.as_str()));
         let words =
             format!("{}, {}{change}, meeting {}", self.request.paths.person(&person.pid), mode.as_str(), meeting.id);
         Ok(Some(New { words, meeting: meeting.id, fields, marks: vec![person.pid.clone()], ..New::default() }))

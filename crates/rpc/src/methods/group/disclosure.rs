@@ -94,7 +94,7 @@ impl Shown for state::Disclosure {
             holder: text(self.holder.as_ref()),
             object: self.object.as_ref().map(PatentObjectLine::from),
             option: self.licence.as_ref().map(|licence| Number(licence.option.number().into())),
-            conditions: self.licence.map(|licence| words(&licence.conditions)).unwrap_or_default(),
+            conditions: self.licence.map_or_default(|licence| words(&licence.conditions)),
             patents: texts(&self.patents),
             form: Hash(self.form.0),
             statements: count(self.statements),

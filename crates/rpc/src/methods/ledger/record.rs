@@ -162,7 +162,7 @@ pub(crate) fn record(view: &dyn View, arguments: &Arguments) -> Result<Record, F
     let entry = view.entry(index)?.ok_or_else(absent)?;
     let (file, outcome) =
         read_entry(&entry).ok_or_else(|| Fault::new(Reason::NO_SUCH_RECORD, "that entry is the ledger's own"))?;
-    let outcome_line = RecordEntry::split(&entry).map(|entry| entry.outcome.to_vec()).unwrap_or_default();
+    let outcome_line = RecordEntry::split(&entry).map_or_default(|entry| entry.outcome.to_vec());
     let record = file.record();
     Ok(Record {
         signed: Time(record.signed),

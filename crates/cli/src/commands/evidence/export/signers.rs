@@ -52,7 +52,7 @@ fn lines(checked: &Checked) -> Vec<String> {
 fn line(who: &str, period: &KeyPeriod) -> String {
     let KeyPeriod { key, from, end } = period;
     // A record that ends a key may be signed with it, so its last second counts.
-    let before = end.map(|(end, _)| format!(",valid-before=\"{}\"", seconds(end.0))).unwrap_or_default();
+    let before = end.map_or_default(|(end, _)| format!(",valid-before=\"{}\"", seconds(end.0)));
     format!("{who} namespaces=\"{NAMESPACE}\",valid-after=\"{}\"{before} {key}\n", seconds(from.0))
 }
 

@@ -2,7 +2,7 @@
 //!
 //! The log is replayed first, so that nothing is exported that does not follow from its records.
 
-use std::{convert::Infallible, path::Path};
+use std::path::Path;
 
 use plenary_core::{Tile, TreeNodes as _};
 use serde_json::json;
@@ -28,9 +28,8 @@ pub fn run(
     let entry = |index| usize::try_from(index).ok().and_then(|index| memory.entries.get(index)).cloned();
     let mut files = 0_u64;
     for tile in Tile::all(size) {
-        let content =
-            tile.content::<Infallible>(|level, index| memory.log_nodes.node(level, index), |at| Ok(entry(at)));
-        let content = content.unwrap_or_else(|never| match never {});
+        let content = tile.content::<!>(|level, index| memory.log_nodes.node(level, index), |at| Ok(entry(at)));
+        let Ok(content) = content;
         write_into(folder, &tile.to_string(), &content.ok_or(Problem::Defect("the log is shorter than its head"))?)?;
         files = files.saturating_add(1);
     }

@@ -271,7 +271,7 @@ impl RecordSize {
     pub fn of(record: Option<String>, signers: u16) -> Self {
         let file = record.and_then(|record| RecordFile::parse(record.as_bytes()).ok());
         Self {
-            record_type: file.as_ref().map(|file| file.record().record_type.clone()).unwrap_or_default(),
+            record_type: file.as_ref().map_or_default(|file| file.record().record_type.clone()),
             line_bytes: file.as_ref().map_or(0, |file| file.line().len()),
             file_bytes: file.as_ref().map_or(0, |file| file.bytes().len()),
             signers,

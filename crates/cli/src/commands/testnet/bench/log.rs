@@ -4,7 +4,7 @@
 //! that only make the log longer, all but the last are forgotten once they are in its
 //! trees, so that a long log takes little memory.
 
-use std::{collections::BTreeMap, convert::Infallible, path::Path};
+use std::{collections::BTreeMap, path::Path};
 
 use ed25519_dalek::SigningKey;
 use plenary_core::{
@@ -229,13 +229,13 @@ impl Log {
 }
 
 impl Chains for Log {
-    type Error = Infallible;
+    type Error = !;
 
-    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, Infallible> {
+    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, !> {
         Ok(self.chains.get(subject).cloned().unwrap_or_default())
     }
 
-    fn entry(&self, index: u64) -> Result<Vec<u8>, Infallible> {
+    fn entry(&self, index: u64) -> Result<Vec<u8>, !> {
         Ok(usize::try_from(index).ok().and_then(|index| self.memory.entries.get(index)).cloned().unwrap_or_default())
     }
 }

@@ -54,7 +54,7 @@ impl Figures {
                 ),
             ),
             ("stages", saturation.stages()),
-            ("in all", saturation.settled.as_ref().map(Settled::text).unwrap_or_default()),
+            ("in all", saturation.settled.as_ref().map_or_default(Settled::text)),
         ];
         let mut text: String = facts.iter().map(|(label, fact)| format!("{label:<12}{fact}\n")).collect();
         let rows = latency.iter().map(|it| it.row(saturation));
@@ -96,13 +96,9 @@ impl Figures {
             .chain(enrolled)
             .chain(stated)
             .chain(self.growth.iter().filter_map(stretch));
-        let ratio = self
-            .growth_ratio
-            .zip(self.growth_ratio_verified)
-            .map(|(us, verified)| {
-                format!("; in the last quarter a record costs {us} of the first, {verified} in verifications")
-            })
-            .unwrap_or_default();
+        let ratio = self.growth_ratio.zip(self.growth_ratio_verified).map_or_default(|(us, verified)| {
+            format!("; in the last quarter a record costs {us} of the first, {verified} in verifications")
+        });
         format!(
             "growth      {participants} participants, {organisations} organisations; at most {} MiB{ratio}\n{}",
             self.memory_peak_mib,

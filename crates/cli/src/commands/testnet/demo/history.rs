@@ -226,7 +226,7 @@ impl Writer<'_> {
     fn enroll(&mut self) -> Result<(), Problem> {
         let notice = Digest::of(b"privacy notice of the demonstration").to_string();
         for (at, (name, organization, country, category)) in (0..).zip(PEOPLE) {
-            let key = self.keys.get(name).map(ToString::to_string).unwrap_or_default();
+            let key = self.keys.get(name).map_or_default(ToString::to_string);
             // A real commitment is made with a random salt; nobody stands behind this one.
             let commitment = Digest::of(format!("synthetic identity of {name}, {key}").as_bytes()).to_string();
             let body = json!({
