@@ -35,7 +35,11 @@ rust() { # through rustup, since Debian 12's own is too old
     return
   fi
   echo "installing Rust $needed or newer with rustup, for this user alone" >&2
-  if [[ -n "$(apt-cache madison rustup)" ]]; then
+  if command -v rustup >/dev/null; then
+    # Whatever else this user builds keeps its toolchain.
+    rustup toolchain install stable --no-self-update >&2
+    export RUSTUP_TOOLCHAIN=stable
+  elif [[ -n "$(apt-cache madison rustup)" ]]; then
     install rustup
     rustup default stable
   else

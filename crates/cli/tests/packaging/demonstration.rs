@@ -31,7 +31,12 @@ fn run(checkout: &Path, cache: &Path, script: &Path, argument: &str) -> (Option<
 
 /// Writes the project into `checkout`, and runs its demonstration.
 fn demonstrate(checkout: &Path, cache: &Path) -> (Option<i32>, String) {
-    for (name, text) in [
+    demonstrate_with(checkout, cache, &[])
+}
+
+/// The same with `further` files, which may take the place of the project's.
+fn demonstrate_with(checkout: &Path, cache: &Path, further: &[(&str, &str)]) -> (Option<i32>, String) {
+    let project = [
         ("Cargo.toml", MANIFEST),
         ("Cargo.lock", LOCK),
         // It minds a blank as jemalloc does.
@@ -42,7 +47,8 @@ fn demonstrate(checkout: &Path, cache: &Path) -> (Option<i32>, String) {
         ("node-config/run.sh", &config("run.sh")),
         // That folder comes first in `PATH`, so this test installs nothing.
         ("node-config/compiler/dpkg-query", "#!/bin/sh\necho ok installed\n"),
-    ] {
+    ];
+    for (name, text) in project.iter().chain(further) {
         let path = checkout.join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(&path, text).unwrap();
@@ -78,4 +84,20 @@ fn without_a_folder_to_build_in_one_is_asked_for_at_once() {
     let home = folder.path().join("my home");
     let (code, said) = demonstrate(&home.join("plenary"), &home.join(".cache"));
     assert!(code == Some(2) && said.contains("name one in CARGO_BUILD_BUILD_DIR"), "{said}");
+}
+
+#[test]
+fn a_rust_that_is_too_old_is_renewed_by_the_rustup_that_is_there() {
+    for (there, is_renewed) in [("1.95.0", true), ("1.100.0", false)] {
+        let folder = tempfile::tempdir().unwrap();
+        let cargo = format!("#!/bin/sh\necho cargo {there}\necho \"$1 with $RUSTUP_TOOLCHAIN.\" >&2\n");
+        let further = [
+            ("Cargo.toml", "rust-version = \"1.100\"\n"),
+            ("node-config/compiler/cargo", &cargo),
+            ("node-config/compiler/rustup", "#!/bin/sh\necho rustup \"$@\"\n"),
+        ];
+        let (_, said) = demonstrate_with(&folder.path().join("plenary"), &folder.path().join("cache"), &further);
+        assert_eq!(said.contains("rustup toolchain install stable"), is_renewed, "{said}");
+        assert!(said.contains(if is_renewed { "build with stable." } else { "build with " }), "{said}");
+    }
 }
