@@ -75,4 +75,13 @@ mod tests {
         assert_eq!(key.open("fg-dlt/participant/a", &sealed[..23]), None);
         assert_ne!(key.seal("fg-dlt/participant/a", b"text").unwrap(), sealed);
     }
+
+    /// A vault outlives the version of the library that has sealed its records.
+    #[test]
+    fn stored_bytes_open_for_ever() {
+        let text = 0xdf52_8ceb_11cf_u64.to_be_bytes();
+        let tag = 0xe43b_148e_4a18_646e_270e_5858_dc46_64ee_u128.to_be_bytes();
+        let opened = RecordKey::from_slice(&[7; 32]).unwrap().open("owner", &[&[9; 24], &text[2..], &tag].concat());
+        assert_eq!(opened.unwrap().as_slice(), b"a name");
+    }
 }
