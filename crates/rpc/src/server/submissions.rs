@@ -3,11 +3,11 @@
 //!
 //! A body with anything else in it, or anything wrong, goes the way of all calls, which says what is wrong.
 
-use std::sync::LazyLock;
+use std::{mem, sync::LazyLock};
 
 use jsonrpsee::types::{ErrorObjectOwned, TwoPointZero};
 use memchr::memmem::Finder;
-use serde::{Deserialize, Serialize, de::IgnoredAny};
+use serde::{Deserialize, de::IgnoredAny};
 use serde_json::value::RawValue;
 use tokio::time::Instant;
 
@@ -32,23 +32,8 @@ struct Call<'a, P> {
     params: P,
 }
 
-/// The answer to a call, with its members in jsonrpsee's order.
-#[derive(Serialize)]
-struct Reply<'a> {
-    jsonrpc: TwoPointZero,
-    id: &'a RawValue,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    result: Option<&'a Answer>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    error: Option<&'a ErrorObjectOwned>,
-}
-
-impl Reply<'_> {
-    /// The room that it takes in a body, unless it is an error or its id is long.
-    fn usual_bytes(&self) -> usize {
-        self.result.map_or(0, Answer::bytes).saturating_add(80)
-    }
-}
+/// The room that the answer to a call takes beside its result, unless its id is long.
+const FRAME_BYTES: usize = 80;
 
 /// The calls of such a body.
 pub(super) struct Submissions<'a> {
@@ -91,19 +76,30 @@ impl<'a> Submissions<'a> {
             None => vec![Err(Fault::from(ViewError::Full))],
         };
         let results = Vec::from_iter(results.into_iter().map(|result| result.map_err(ErrorObjectOwned::from)));
-        let took = begun.elapsed();
-        let replies = Vec::from_iter(self.ids.into_iter().zip(results.iter().cycle()).map(|(id, result)| {
-            let (result, error) = (result.as_ref().ok(), result.as_ref().err());
-            context.view.answered(&Answered { method: SUBMIT, code: error.map(ErrorObjectOwned::code), took });
-            Reply { jsonrpc: TwoPointZero, id, result, error }
-        }));
-        let mut body = Vec::with_capacity(replies.iter().map(Reply::usual_bytes).sum());
-        match replies.as_slice() {
-            [only] if !self.is_batch => serde_json::to_writer(&mut body, only)?,
-            all => serde_json::to_writer(&mut body, all)?,
+        let (took, results) = (begun.elapsed(), results.iter().cycle().take(self.ids.len()));
+        let bytes = results.clone().flatten().map(|answer| answer.as_str().len().saturating_add(FRAME_BYTES)).sum();
+        let (mut body, mut comma) = (Vec::with_capacity(bytes), "");
+        body.extend(self.is_batch.then_some(b'['));
+        for (id, result) in self.ids.into_iter().zip(results) {
+            let code = result.as_ref().err().map(ErrorObjectOwned::code);
+            context.view.answered(&Answered { method: SUBMIT, code, took });
+            body.extend_from_slice(mem::replace(&mut comma, ",").as_bytes());
+            write_reply(id, result, &mut body)?;
         }
+        body.extend(self.is_batch.then_some(b']'));
         Ok(body)
     }
+}
+
+/// Writes the answer to a call, with its members in jsonrpsee's order. `serde_json` takes no text as JSON unread.
+fn write_reply(id: &RawValue, result: &Result<Answer, ErrorObjectOwned>, body: &mut Vec<u8>) -> serde_json::Result<()> {
+    let mut write = |parts: &[&str]| parts.iter().for_each(|part| body.extend_from_slice(part.as_bytes()));
+    write(&[r#"{"jsonrpc":"2.0","id":"#, id.get()]);
+    match result {
+        Ok(answer) => write(&[r#","result":"#, answer.as_str(), "}"]),
+        Err(error) => write(&[r#","error":"#, &serde_json::to_string(error)?, "}"]),
+    }
+    Ok(())
 }
 
 /// The ids and parameters of the calls in `text`, if each sends in a record and has a text or a number as its id.
