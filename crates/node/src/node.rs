@@ -48,7 +48,7 @@ use self::{
     inclusion::Keep,
     mempool::Mempool,
     outlines::Outlines,
-    pacing::Pacing,
+    pacing::{Pacing, RecordsHere},
     record_gossip::RecordGossip,
     record_notes::NoteQuota,
     rejoining::Rejoining,
@@ -107,6 +107,7 @@ pub(crate) struct Sources {
 pub(crate) struct Node {
     shared: Arc<Shared>,
     net: Handle,
+    sources: Sources,
     replica: Replica,
     /// What the replica has yet to be told.
     inputs: VecDeque<Input>,
@@ -134,7 +135,7 @@ impl Node {
     /// A node around `replica`; what needs not be done by the loop itself is done on `runtime`.
     pub(crate) fn new(
         shared: Arc<Shared>,
-        (net, runtime): (Handle, runtime::Handle),
+        (net, sources, runtime): (Handle, Sources, runtime::Handle),
         (replica, signer, rejoining): (Replica, Signer, Option<Rejoining>),
         witnesses: Witnesses,
     ) -> Result<Self, NodeError> {
@@ -160,19 +161,20 @@ impl Node {
             timers: Timers::new(clock::now()),
             shared,
             net,
+            sources,
         })
     }
 
     /// Works until it is told to stop, or must.
     ///
     /// `effects` are those with which the replica has begun.
-    pub(crate) async fn run(mut self, effects: Vec<Effect>, mut sources: Sources) -> Result<(), NodeError> {
+    pub(crate) async fn run(mut self, effects: Vec<Effect>) -> Result<(), NodeError> {
         self.carry_out(effects)?;
         self.carry_on()?;
         self.checkpoints.cosign_again(&mut self.signer)?;
         loop {
             self.shared.watchdog.beat();
-            match self.next(&mut sources).await {
+            match self.next().await {
                 Event::Net(event) => self.on_net(*event)?,
                 Event::Submit(submits) => self.on_submit(submits)?,
                 Event::Verified => self.take_arrivals(usize::MAX)?,
@@ -182,9 +184,10 @@ impl Node {
                 Event::Stop => return Ok(()),
             }
             // Before the replica, which may sync: the proposer waits for these.
-            self.pass_records_on(&mut sources.submit)?;
-            self.fill_in_outlines(&sources.net)?;
-            if self.pacing.releases(self.mempool.len(), clock::now()) {
+            self.pass_records_on()?;
+            self.fill_in_outlines()?;
+            if self.pacing.releases(self.records_here(), clock::now()) {
+                self.admit_patient()?;
                 self.inputs.push_back(Input::RecordsWaiting);
             }
             self.carry_on()?;
@@ -192,8 +195,8 @@ impl Node {
     }
 
     /// The next event. However much there is to hear, what is due happens.
-    async fn next(&self, sources: &mut Sources) -> Event {
-        let now = clock::now();
+    async fn next(&mut self) -> Event {
+        let (now, sources) = (clock::now(), &mut self.sources);
         let Some(due) = self.timers.next(now) else { return Event::Wake };
         let others =
             [self.gossip.due(), self.outlines.due(), self.pacing.due(), self.checkpoints.due(self.mempool.len())];
@@ -306,14 +309,20 @@ impl Node {
 
     /// The block that this node proposes; none while it pauses, or has nothing to put into one.
     fn build(&mut self, height: Height, round: Round, time: Moment) -> Result<Option<Arc<Block>>, NodeError> {
-        if self.pacing.holds(self.mempool.len(), clock::now()) {
+        // Records that are here, but whose worker has given way, would wait for a whole further block.
+        while self.pacing.wants_more(self.mempool.len(), clock::now())
+            && let Some(oldest) = self.arrivals.pop_front()
+        {
+            self.take_arrival(oldest)?;
+        }
+        if self.pacing.holds(self.records_here(), clock::now()) {
             return Ok(None);
         }
-        // Records that are here, but whose worker has given way, would wait for a whole further block.
-        if self.mempool.len() < pacing::ENOUGH {
-            self.take_arrivals(0)?;
-        }
         self.executor.build((height, round, time), &mut self.mempool)
+    }
+
+    fn records_here(&self) -> RecordsHere {
+        RecordsHere { waiting: self.mempool.len(), has_unread: self.sources.net.has_records() }
     }
 
     fn commit(&mut self, block: &Block, certificate: &CommitCertificate) -> Result<(), NodeError> {

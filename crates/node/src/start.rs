@@ -283,8 +283,8 @@ fn start_loop(
     let runtime = runtime::Builder::new_current_thread().enable_time().build().map_err(|_| NodeError::Ended)?;
     let work = move || {
         let (replica, effects) = Replica::start(config, secret, start, clock::now());
-        let node = Node::new(shared, (net, beside), (replica, signer, rejoining), witnesses);
-        let result = node.and_then(|node| runtime.block_on(node.run(effects, sources)));
+        let node = Node::new(shared, (net, sources, beside), (replica, signer, rejoining), witnesses);
+        let result = node.and_then(|node| runtime.block_on(node.run(effects)));
         // There is no listener any more if the node is being stopped from outside.
         drop(ended.send(result));
     };

@@ -13,7 +13,7 @@ use crate::{
     clock, documents,
     error::NodeError,
     shared::{
-        intake::{Admissions, Submit, Submitted},
+        intake::{Admissions, Submit},
         stages::Stage,
     },
 };
@@ -35,13 +35,18 @@ impl Node {
     }
 
     /// Sends the others the message of records once it is due, with those that have waited for it.
-    pub(super) fn pass_records_on(&mut self, submitted: &mut Submitted) -> Result<(), NodeError> {
+    pub(super) fn pass_records_on(&mut self) -> Result<(), NodeError> {
         let now = clock::now();
-        if self.gossip.is_full() || (self.gossip.is_due(now) && !submitted.is_pressing()) {
-            submitted.take_patient().map_or(Ok(()), |submits| self.on_submit(submits))?;
+        if self.gossip.is_full() || (self.gossip.is_due(now) && !self.sources.submit.is_pressing()) {
+            self.admit_patient()?;
             self.gossip.flush(now);
         }
         Ok(())
+    }
+
+    /// Looks at records for which the loop was not woken.
+    pub(super) fn admit_patient(&mut self) -> Result<(), NodeError> {
+        self.sources.submit.take_patient().map_or(Ok(()), |submits| self.on_submit(submits))
     }
 
     /// Lets records wait for a block, unless they can be refused at once; what becomes of each.

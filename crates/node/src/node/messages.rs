@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use plenary_consensus::{Input, Message, Proposal, wire};
 use plenary_core::{Block, CodecError, RecordError};
-use plenary_net::{Events, MessageId, PeerName, Topic};
+use plenary_net::{MessageId, PeerName, Topic};
 use thiserror::Error;
 use tokio::time::Instant;
 use tracing::debug;
@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// Hands the replica the proposals whose outlines can be filled in, and asks for those that cannot.
-    pub(super) fn fill_in_outlines(&mut self, events: &Events) -> Result<(), NodeError> {
+    pub(super) fn fill_in_outlines(&mut self) -> Result<(), NodeError> {
         loop {
             for (author, (proposal, records)) in self.outlines.fill_in(&self.mempool, self.replica.height()) {
                 self.executor.filled_in(proposal.head.block, records);
@@ -145,7 +145,7 @@ impl Node {
             let Some(oldest) = self.arrivals.pop_front() else { break };
             self.take_arrival(oldest)?;
         }
-        for (peer, want) in self.outlines.take_overdue(clock::now(), events.has_records()) {
+        for (peer, want) in self.outlines.take_overdue(clock::now(), self.sources.net.has_records()) {
             debug!(%peer, "a proposal names records that are not here");
             send_over_link(&self.net, Some(peer), Topic::Agreement, want.encode());
         }
