@@ -55,6 +55,7 @@ pub struct Arguments {
 
 /// What holds for every command.
 #[derive(Args, Clone, Debug, Default)]
+#[command(next_help_heading = "Options of every command")]
 pub struct Options {
     /// The node to ask [or PLENARY_NODE; default: one of the network last started here, else http://localhost:8645]
     #[arg(long, global = true, value_name = "URL")]

@@ -176,7 +176,7 @@ pub enum TestnetVerb {
 /// `testnet bench`
 #[derive(Args, Debug)]
 pub struct BenchArgs {
-    /// How long each of the three measurements takes
+    /// How long each measurement takes
     #[arg(long, value_name = "SECONDS", default_value_t = 15, value_parser = clap::value_parser!(u16).range(1..=600))]
     pub seconds: u16,
     /// Records per second of the first measurement
@@ -185,7 +185,7 @@ pub struct BenchArgs {
     /// How many participants sign
     #[arg(long, value_name = "NUMBER", default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=1_000))]
     pub signers: u16,
-    /// How many participants there are after the first three measurements; all of them sign from then on
+    /// How many participants there are once rate and latency are measured; all of them sign from then on
     #[arg(long, value_name = "NUMBER", default_value_t = 0)]
     pub participants: u16,
     /// How many organisations there are by then; participants belong to them, and contributions name them as sources
@@ -194,7 +194,7 @@ pub struct BenchArgs {
     /// How many positions they then state in one call
     #[arg(long, value_name = "NUMBER", default_value_t = 0)]
     pub positions: u32,
-    /// Records in one call while the validators are saturated
+    /// Records in one call while the validators are saturated, and in one measurement of latency
     #[arg(long, value_name = "NUMBER", default_value_t = 20, value_parser = clap::value_parser!(u16).range(1..=100))]
     pub batch: u16,
     /// Records on their way at once while the validators are saturated
