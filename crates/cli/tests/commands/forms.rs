@@ -40,6 +40,19 @@ pub(crate) fn vice_chair(memory: &Node) {
 }
 
 #[test]
+fn help_shows_a_command_s_own_options_before_those_of_every_command() {
+    let desk = Desk::new("http://127.0.0.1:1", june);
+    for (command, flag) in
+        [("contribution submit", "--dry-run"), ("liaison send", "--unsigned"), ("testnet bench", "--also")]
+    {
+        let help = desk.must(&format!("{command} -h")).data;
+        let (own, common) = help.split_once("Options of every command:").unwrap_or((&help, ""));
+        assert!(own.contains(flag) && !own.contains("--node"), "{help}");
+        assert!(common.contains("--node") && !common.contains(flag), "{help}");
+    }
+}
+
+#[test]
 fn help_shows_the_verbs_of_a_noun_together() {
     let desk = Desk::new("http://127.0.0.1:1", june);
     let help = desk.must("meeting --help").data;
