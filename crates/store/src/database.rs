@@ -368,7 +368,7 @@ fn read_error(path: &Path, error: &io::Error) -> Error {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::pace::{BEHIND_FILES, COUNT_BYTES};
+    use crate::pace::{COUNT_BYTES, USUAL_FILES};
 
     #[test]
     fn a_merge_has_its_pace_and_keeps_every_key() {
@@ -402,8 +402,8 @@ mod tests {
             let changes = [Change::new(Key::found(column, b"key"), vec![0; COUNT_BYTES])];
             let is_behind =
                 || database.write(&changes, Durability::Later).map(|()| 0 < *database.pace.hurried()).unwrap();
-            for files in 0..=BEHIND_FILES {
-                assert_eq!(is_behind(), files == BEHIND_FILES, "{files} in {column}");
+            for files in 0..=USUAL_FILES + 1 {
+                assert_eq!(is_behind(), USUAL_FILES < files, "{files} in {column}");
                 db.flush_cf(handle).unwrap();
             }
             db.compact_range_cf(handle, None::<&[u8]>, None::<&[u8]>);

@@ -1,4 +1,4 @@
-//! How fast files are merged: in short steps with rests between them, unless files pile up while more are written.
+//! How fast files are merged: in short steps with rests between them. Once files pile up, each write spares some rests.
 //!
 //! A merge at full speed delays blocks on busy cores at any priority, and all validators merge at about the same time.
 //! RocksDB's own limit on the rate would hold back the writing out of buffers too, for which a block may wait.
@@ -17,24 +17,30 @@ use rocksdb::{
     compaction_filter_factory::{CompactionFilterContext, CompactionFilterFactory},
 };
 
-/// The keys of one step, which takes about half a millisecond.
+/// The keys of one step, which takes a fraction of a millisecond.
 const STEP_KEYS: u64 = 128;
 
-/// With this, a merge takes about a twentieth of a core, and gets through 12,000 keys a second; a record has three.
+/// With this, a merge gets through 12,000 keys a second; a record has three.
 const REST: Duration = Duration::from_millis(10);
-
-/// Merging is behind once a column has so many new files. It then goes without rests for as long as much is written:
-/// once a flood has ended, the few records that follow it should not wait for what it has left to do.
-pub(crate) const BEHIND_FILES: u64 = 11;
-
-/// The steps without a rest that each count of such files allows: more than fit between two counts at saturation.
-const HURRIED_STEPS: u64 = 512;
-
-/// With so many, it never rests. Six older levels may lie below them, and RocksDB holds writes back at twenty of both.
-const FAR_BEHIND_FILES: u64 = 13;
 
 /// Files are counted after so many bytes: a column's buffer takes several times as many to become a file.
 pub(crate) const COUNT_BYTES: usize = 1 << 20;
+
+/// Merging is behind once a column has more new files.
+pub(crate) const USUAL_FILES: u64 = 9;
+
+/// The steps without a rest that a count allows for each further file: about as many keys as were written.
+///
+/// So merging keeps up with a flood, and the few records that follow one do not wait for what it has left to do.
+const STEPS_FOR_A_FILE: u64 = 8;
+
+/// With so many new files it never rests, since a write that RocksDB holds back allows no further steps.
+const FAR_BEHIND_FILES: u64 = 25;
+
+/// RocksDB slows writes down once a column has so many new files and older levels, of which there are six at most; with
+/// the second number it stops them.
+pub(crate) const SLOWED_FILES: i32 = 32;
+pub(crate) const STOPPED_FILES: i32 = 40;
 
 /// What the writer of a database tells its merges.
 #[derive(Clone, Default)]
@@ -55,9 +61,10 @@ impl Pace {
         let left = self.0.bytes_until_count.load(Ordering::Relaxed).checked_sub(bytes);
         self.0.bytes_until_count.store(left.unwrap_or(COUNT_BYTES), Ordering::Relaxed);
         if left.is_none() {
+            // A full block is worth several counts.
+            let steps = u64::try_from(bytes.div_ceil(COUNT_BYTES)).unwrap_or(u64::MAX).saturating_mul(STEPS_FOR_A_FILE);
             let hurried = match files() {
-                Some(..BEHIND_FILES) => 0,
-                Some(..FAR_BEHIND_FILES) => HURRIED_STEPS,
+                Some(files @ ..FAR_BEHIND_FILES) => files.saturating_sub(USUAL_FILES).saturating_mul(steps),
                 Some(_) | None => u64::MAX,
             };
             *self.hurried() = hurried;
@@ -121,22 +128,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_merge_rests_after_each_step_unless_files_pile_up() {
-        let pace = Pace::default();
-        let mut merge = Merge { pace: pace.clone(), keys: 0 };
-        for (files, rests) in [(Some(BEHIND_FILES - 1), 3), (Some(BEHIND_FILES), 0), (Some(1), 3), (None, 0)] {
-            pace.before_write(2 * COUNT_BYTES, || files);
-            assert_eq!((0..3 * STEP_KEYS).filter(|_| merge.pass_key()).count(), rests, "{files:?}");
+    fn a_merge_skips_more_rests_the_more_is_written_and_the_more_files_wait() {
+        //    files, the counts that a write is worth, the steps before the first rest
+        for (files, counts, steps) in [
+            (Some(1), 1, Some(0)),
+            (Some(USUAL_FILES), 3, Some(0)),
+            (Some(USUAL_FILES + 1), 1, Some(8)),
+            (Some(USUAL_FILES + 1), 3, Some(24)),
+            (Some(FAR_BEHIND_FILES - 1), 1, Some(120)),
+            (Some(FAR_BEHIND_FILES), 1, None),
+            (None, 1, None),
+        ] {
+            let mut merge = Merge { pace: Pace::default(), keys: 0 };
+            merge.pace.before_write(counts * COUNT_BYTES, || files);
+            let rested = (0..1_000).position(|_| (0..STEP_KEYS).filter(|_| merge.pass_key()).count() == 1);
+            assert_eq!(rested, steps, "{files:?} {counts}");
         }
     }
 
     #[test]
-    fn a_merge_rests_again_when_writing_ends_unless_a_write_may_wait_for_it() {
-        let pace = Pace::default();
-        let mut merge = Merge { pace: pace.clone(), keys: 0 };
-        for (files, rests) in [(BEHIND_FILES, 2), (FAR_BEHIND_FILES - 1, 2), (FAR_BEHIND_FILES, 0)] {
-            pace.before_write(2 * COUNT_BYTES, || Some(files));
-            assert_eq!((0..(HURRIED_STEPS + 2) * STEP_KEYS).filter(|_| merge.pass_key()).count(), rests, "{files}");
+    fn a_merge_that_was_far_behind_rests_again_when_fewer_files_are_counted() {
+        let mut merge = Merge { pace: Pace::default(), keys: 0 };
+        for (files, rests) in [(FAR_BEHIND_FILES, 0), (USUAL_FILES, 3)] {
+            merge.pace.before_write(2 * COUNT_BYTES, || Some(files));
+            assert_eq!((0..3 * STEP_KEYS).filter(|_| merge.pass_key()).count(), rests, "{files}");
         }
     }
 

@@ -8,7 +8,7 @@ use rocksdb::{
 
 use crate::{
     merging,
-    pace::Pace,
+    pace::{Pace, SLOWED_FILES, STOPPED_FILES},
     schema::{Column, Content},
 };
 
@@ -140,6 +140,8 @@ fn settings(column: Column, cache: &Cache, pace: &Pace) -> Options {
     options.set_block_based_table_factory(&table);
     options.set_compression_type(compression);
     options.set_write_buffer_size(WRITE_BUFFER_BYTES);
+    options.set_level_zero_slowdown_writes_trigger(SLOWED_FILES);
+    options.set_level_zero_stop_writes_trigger(STOPPED_FILES);
     if SCATTERED.contains(&column) {
         options.set_compaction_style(DBCompactionStyle::Universal);
         options.set_level_zero_file_num_compaction_trigger(SCATTERED_FILES);
