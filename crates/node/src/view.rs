@@ -241,7 +241,7 @@ impl View for NodeView {
     }
 
     fn record_index(&self, id: &Digest) -> Result<Option<u64>, ViewError> {
-        self.read(|view| view.record_index(id))
+        self.shared.store.record_index(id).map_err(unreadable)
     }
 
     fn subject(&self, subject: &Subject) -> Result<Option<SubjectView>, ViewError> {

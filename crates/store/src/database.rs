@@ -137,6 +137,12 @@ impl Database {
         Ok(Reader { database: self, snapshot, lookups, tiles: RecentTiles::default() })
     }
 
+    /// Whether it is certain, without a look at the disk, that nothing is stored under `key`.
+    pub(crate) fn excludes(&self, key: &Key) -> Result<bool, Error> {
+        self.check_usable()?;
+        Ok(self.keys.excludes(key.column(), key.bytes()))
+    }
+
     /// Makes all changes or none.
     ///
     /// After a failure nobody knows what is on the disk, and a second sync may
@@ -271,8 +277,7 @@ impl Reader<'_> {
 
     /// The value under `key`, if there is one.
     pub(crate) fn get<T>(&self, key: &Key, read: impl FnOnce(&[u8]) -> Option<T>) -> Result<Option<T>, Error> {
-        self.database.check_usable()?;
-        if self.database.keys.excludes(key.column(), key.bytes()) {
+        if self.database.excludes(key)? {
             return Ok(None);
         }
         let column = self.database.column(key.column())?;

@@ -138,6 +138,11 @@ impl Store {
         Ok(if is_moving { View::take(reader)? } else { View::at(reader, head) }.with(&self.cache))
     }
 
+    /// Where a record stands in the log now. Nearly every new one is told without a view, which takes RocksDB's lock.
+    pub fn record_index(&self, id: &Digest) -> Result<Option<u64>, Error> {
+        if self.database.excludes(&Key::record(id))? { Ok(None) } else { self.view()?.record_index(id) }
+    }
+
     /// Reads which records and subjects there are, for as long as it `goes_on`. Once it has read them all, to look for
     /// one that is not there takes no visit to the database. Blocks may be committed meanwhile.
     pub fn learn_keys(&self, goes_on: impl Fn() -> bool) -> Result<(), Error> {

@@ -267,9 +267,11 @@ fn what_was_stored_before_a_start_is_found_however_far_the_keys_are_learnt() {
         let view = store.view().unwrap();
         for delta in deltas.borrow().iter() {
             assert!(delta.records.iter().all(|(id, index)| view.record_index(id).unwrap() == Some(*index)));
+            assert!(delta.records.iter().all(|(id, index)| store.record_index(id).unwrap() == Some(*index)));
             assert!(delta.slots.keys().all(|subject| view.slot(subject).unwrap().is_some()));
         }
         assert_eq!(view.record_index(&Digest::of(b"no record")).unwrap(), None);
+        assert_eq!(store.record_index(&Digest::of(b"no record")).unwrap(), None);
     };
     check();
     store.learn_keys(|| false).unwrap();
