@@ -2,6 +2,7 @@
 
 use std::{
     cell::RefCell,
+    fs,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -16,7 +17,7 @@ use plenary_core::{
     time::Moment,
 };
 use plenary_procedure::execute::{self, Base, Delta};
-use plenary_store::{Error, Store, Verified};
+use plenary_store::{Column, Error, Store, Verified};
 use plenary_tests::records::registration;
 use tempfile::tempdir;
 
@@ -301,4 +302,19 @@ fn an_entry_is_read_once_and_by_no_view_before_it() {
     assert!(before.shared_entry(delta.first).unwrap().is_none());
     let indexes = [&before, &store.view().unwrap()].map(|view| view.record_index(&record.raw().id()).unwrap());
     assert_eq!(indexes, [None, Some(delta.first)]);
+}
+
+/// A merge goes without rests from 25 new files on, and six older levels may lie below them.
+#[test]
+fn no_column_holds_a_block_back_while_merges_still_rest() {
+    let directory = tempdir().unwrap();
+    let path = directory.path().join("ledger");
+    drop(found(&path));
+    let files = fs::read_dir(&path).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
+    let newest = files.filter(|name| name.starts_with("OPTIONS-")).max().unwrap();
+    let options = fs::read_to_string(path.join(newest)).unwrap();
+    let values = options.lines().filter_map(|line| line.trim().strip_prefix("level0_slowdown_writes_trigger="));
+    let slowed = Vec::from_iter(values.map(|files| files.parse::<u64>().unwrap()));
+    assert_eq!(slowed.len(), Column::ALL.len());
+    assert!(slowed.iter().all(|files| 25 + 6 < *files), "{slowed:?}");
 }
