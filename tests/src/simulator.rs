@@ -2,7 +2,7 @@
 //!
 //! One seed is one run: the same seed gives the same hash of all effects. A
 //! run is chaos first (loss, partitions, crashes, lying validators), then calm,
-//! in which the ledger must go on within ten seconds. What must never happen
+//! in which a record must be final every ten seconds. What must never happen
 //! is checked at every effect, by `checks`.
 #![allow(
     clippy::arithmetic_side_effects,

@@ -105,7 +105,7 @@ impl Babbler<'_> {
         let author = ValidatorKey::of(self.secret);
         let time = self.now.plus_ms(self.random.between(0, 40_000));
         let sound = executor::build(self.state, self.ledger, author, time, self.records);
-        let mut block = sound.map_or_else(|| self.nonsense(author, time), |(block, _)| block);
+        let mut block = sound.block.map_or_else(|| self.nonsense(author, time), |(block, _)| block);
         match self.random.below(6) {
             0 => block.header.log = TreeHead { size: 1, root: Digest::ZERO },
             1 => block.header.parent = self.block_id(),

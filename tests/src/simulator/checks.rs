@@ -42,8 +42,8 @@ pub enum Violation {
     /// An honest node gave up.
     #[error("node {0} gave up: {1}")]
     GaveUp(usize, String),
-    /// Nothing was decided for too long though nothing was in the way.
-    #[error("no progress for {0} ms at height {1}")]
+    /// No record was decided for too long though nothing was in the way.
+    #[error("no record for {0} ms, up to height {1}")]
     Stuck(u64, Height),
 }
 
@@ -66,6 +66,8 @@ pub struct Checks {
     sets: BTreeMap<Height, Arc<ValidatorSet>>,
     honest: Vec<ValidatorKey>,
     chain: Vec<BlockId>,
+    /// The last block of it that is not empty.
+    last_filled: Height,
     said: BTreeMap<(ValidatorKey, Height, Round, Kind), Said>,
     /// The certificate that was found valid last; most nodes commit with the same.
     verified: Option<CommitCertificate>,
@@ -80,6 +82,7 @@ impl Checks {
             sets: BTreeMap::new(),
             honest,
             chain: vec![founding.genesis.id()],
+            last_filled: Height::GENESIS,
             said: BTreeMap::new(),
             verified: None,
         }
@@ -141,6 +144,9 @@ impl Checks {
             Some(_) => Ok(()),
             None => {
                 self.chain.push(block.id());
+                if !block.records.is_empty() {
+                    self.last_filled = height;
+                }
                 Ok(())
             }
         }
@@ -158,6 +164,11 @@ impl Checks {
     /// The height of the last block that anybody committed.
     pub fn tip(&self) -> Height {
         Height::new(u64::try_from(self.chain.len() - 1).unwrap()).unwrap()
+    }
+
+    /// The height of the last block with a record. Heartbeats are no progress: they also come while records are stuck.
+    pub fn last_filled(&self) -> Height {
+        self.last_filled
     }
 
     fn vote(&mut self, vote: &Vote) -> Result<(), Violation> {

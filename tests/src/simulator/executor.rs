@@ -9,7 +9,7 @@ use plenary_core::{
     record::{RecordFile, VerifiedRecord},
     time::Moment,
 };
-use plenary_procedure::execute::{self, Delta, ExecuteError, Ledger, memory::Memory};
+use plenary_procedure::execute::{self, Delta, ExecuteError, Ledger, Proposal, memory::Memory};
 
 /// Records whose signatures were looked at, so that each is verified once in a run and not once in a node.
 #[derive(Debug, Default)]
@@ -22,17 +22,17 @@ impl Known {
     }
 }
 
-/// The next block on `base`, of those of `candidates` that can be taken.
+/// The next block on `base`, of those of `candidates` that can be taken, and the others.
 pub(crate) fn build(
     base: &Memory,
     ledger: &Ledger,
     proposer: ValidatorKey,
     time: Moment,
     candidates: &[&VerifiedRecord],
-) -> Option<(Block, Delta)> {
+) -> Proposal {
     match execute::propose(ledger, base, proposer, time, candidates) {
-        Err(ExecuteError::Edition(_)) => None,
-        proposal => proposal.unwrap().block,
+        Err(ExecuteError::Edition(_)) => Proposal { block: None, refused: Vec::new() },
+        proposal => proposal.unwrap(),
     }
 }
 

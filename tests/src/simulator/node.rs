@@ -1,6 +1,9 @@
 //! One process of a validator: the replica, and what a node puts around it.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use ed25519_dalek::SigningKey;
 use plenary_consensus::{
@@ -154,6 +157,31 @@ impl Node {
         }
         self.replica = Some(replica);
         Ok(effects)
+    }
+
+    /// A block of `most` records at most. As in a real node, those that cannot be taken make room for those that can;
+    /// they are added to `refused`.
+    pub(crate) fn build(&mut self, time: Moment, most: usize, refused: &mut BTreeSet<Digest>) -> Option<Arc<Block>> {
+        // The second face proposes something else.
+        let is_second = self.face == Some(1);
+        let time = time.plus_ms(is_second.into());
+        let (block, delta) = loop {
+            let mut candidates: Vec<&VerifiedRecord> = self.pool.values().map(Arc::as_ref).collect();
+            if is_second {
+                candidates.reverse();
+            }
+            candidates.truncate(most);
+            let proposal = executor::build(&self.state, &self.ledger, self.key, time, &candidates);
+            for (id, _) in &proposal.refused {
+                self.pool.remove(id);
+                refused.insert(*id);
+            }
+            if proposal.block.is_some() || proposal.refused.is_empty() {
+                break proposal.block?;
+            }
+        };
+        self.deltas.insert(block.id(), delta);
+        Some(Arc::new(block))
     }
 
     /// Ends this life. A commit under way may have reached the disk.

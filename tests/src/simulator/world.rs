@@ -1,6 +1,9 @@
 //! A run: events in the order of their time, and of their number within a millisecond.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use plenary_consensus::{DoubleSignRequest, Effect, Input, Message, Round, Verdict, wire};
 use plenary_core::{
@@ -26,7 +29,7 @@ use super::{
 };
 use crate::random::Random;
 
-/// In calm the next block comes within ten seconds, whatever came before.
+/// In calm the next record is final within ten seconds, whatever came before.
 const PROGRESS_MS: u64 = 10_000;
 
 /// A validator that lies may be the next proposer, which costs the longest waits of one round.
@@ -97,10 +100,13 @@ struct World<'a> {
     sent: (String, u64),
     checks: Checks,
     records: Vec<Arc<VerifiedRecord>>,
+    /// Those of them that a proposer has let go of.
+    refused: BTreeSet<Digest>,
     /// What validators have asked at their starts.
     asked: Vec<DoubleSignRequest>,
     known: Known,
-    calm_since: Option<(u64, Height)>,
+    calm_since: Option<u64>,
+    /// When the last record was decided or the calm began, and the height then.
     progress: (u64, Height),
     outcome: Outcome,
 }
@@ -146,6 +152,7 @@ impl<'a> World<'a> {
             known: Known::default(),
             sent: (String::new(), 0),
             records: Vec::new(),
+            refused: BTreeSet::new(),
             asked: Vec::new(),
             calm_since: None,
             progress: (0, Height::GENESIS),
@@ -198,15 +205,14 @@ impl<'a> World<'a> {
 
     fn watch_progress(&mut self) -> Result<(), Violation> {
         let tip = self.checks.tip();
-        if tip > self.progress.1 {
+        if self.checks.last_filled() > self.progress.1 {
             self.progress = (self.now_ms, tip);
-            if let Some((since, height)) = self.calm_since.filter(|(_, height)| tip > *height) {
+            if let Some(since) = self.calm_since {
                 self.outcome.first_after_calm_ms.get_or_insert(self.now_ms - since);
-                self.calm_since = Some((since, height));
             }
         }
         if self.calm_since.is_none() && self.trial_is_over() {
-            self.calm_since = Some((self.now_ms, tip));
+            self.calm_since = Some(self.now_ms);
             self.progress = (self.now_ms, tip);
             self.network.calm();
             for node in 0..self.nodes.len() {
@@ -465,23 +471,8 @@ impl<'a> World<'a> {
         if state.height().next() != Some(height) {
             return;
         }
-        let mut candidates: Vec<&VerifiedRecord> = state.pool.values().map(Arc::as_ref).collect();
-        let mut time = time;
-        if state.face == Some(1) {
-            // The second face proposes something else.
-            candidates.reverse();
-            time = time.plus_ms(1);
-        }
-        candidates.truncate(match (barren, round.is_late()) {
-            (true, _) => 0,
-            (false, true) => 1,
-            (false, false) => RECORDS_MAX,
-        });
-        let built = executor::build(&state.state, &state.ledger, state.key, time, &candidates);
-        let block = built.filter(|_| !barren).map(|(block, delta)| {
-            state.deltas.insert(block.id(), delta);
-            Arc::new(block)
-        });
+        let most = if round.is_late() { 1 } else { RECORDS_MAX };
+        let block = if barren { None } else { state.build(time, most, &mut self.refused) };
         let input = Input::Built { height, round, block };
         let (life, delay) = (state.life, self.slowness());
         self.after(delay, Event::Tell { node, life, input });
@@ -568,7 +559,7 @@ impl<'a> World<'a> {
         let taken = self.nodes.iter().map(|node| node.state.records.len()).max().unwrap_or_default();
         // An edition is announced before anything else, so that its notice is long enough.
         let waiting_max = if self.plan.activation && taken == 0 { 0 } else { RECORDS_WAITING_MAX };
-        if self.records.len() > taken + waiting_max {
+        if self.records.len() > taken + self.refused.len() + waiting_max {
             return Ok(());
         }
         let (ledger, sent) = (&self.founding.ledger, self.records.len());
