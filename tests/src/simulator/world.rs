@@ -544,6 +544,10 @@ impl<'a> World<'a> {
         if peer.face.is_some() {
             let quorum = self.checks.set(certificate.height).quorum();
             certificate.signatures.truncate(quorum / 2);
+            // A real node asks the next peer at once. Before the end that would spare it rounds in which forks show.
+            if state.life == life && self.checks.tip().as_u64() >= self.plan.heights {
+                self.ask_peer(node);
+            }
         }
         self.tell(node, life, Input::Certified { block, certificate })
     }
