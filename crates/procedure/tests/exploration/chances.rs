@@ -2,7 +2,7 @@
 
 use plenary_procedure::state::Standing;
 
-use crate::{acts::TEXTS, desk, rows::who, scene::Scene};
+use crate::{acts::TEXTS, changes, desk, rows::who, scene::Scene};
 
 /// What happens next.
 pub(crate) enum Event {
@@ -22,8 +22,14 @@ const CHANCES: [(u16, Make); 46] = [
     (2, open_in_meeting),
     (6, |scene| act("ipr.call", &scene.by("chair"), format!("call={}", scene.call().number))),
     (1, |scene| act("ipr.call", &scene.by("chair"), format!("meeting={}", scene.meeting()))),
-    (4, position),
-    (7, |scene| act("objection.raise", &scene.by(scene.anybody(1)), format!("call={}", scene.call().number))),
+    (10, position),
+    (7, |scene| {
+        act(
+            "objection.raise",
+            &scene.by(scene.pick(1, &["anna", "ben", "carla", "dora"])),
+            format!("call={}", scene.call().number),
+        )
+    }),
     (2, respond),
     (4, |scene| act("objection.withdraw", &scene.by(scene.anybody(1)), format!("objection={}", scene.objection()))),
     (7, dispose),
@@ -40,7 +46,13 @@ const CHANCES: [(u16, Make); 46] = [
         act("call.resume", &scene.by("chair"), format!("call={} closes={}", scene.call().number, scene.after_days(20)))
     }),
     (1, |scene| act("call.void", &together(scene, "chair"), format!("call={}", scene.call().number))),
-    (9, |scene| act("call.close", scene.pick(1, &["tsb", "tsb", "anna"]), format!("call={}", scene.call().number))),
+    (9, |scene| {
+        act(
+            "call.close",
+            &scene.by(scene.pick(1, &["tsb", "tsb", "anna", "chair"])),
+            format!("call={}", scene.call().number),
+        )
+    }),
     (12, determine),
     (2, challenge),
     (2, answer),
@@ -98,12 +110,12 @@ const CHANCES: [(u16, Make); 46] = [
 
 /// The sum of all weights.
 pub(crate) fn total() -> u16 {
-    CHANCES.iter().chain(&desk::CHANCES).map(|(weight, _)| weight).sum()
+    CHANCES.iter().chain(&desk::CHANCES).chain(&changes::CHANCES).map(|(weight, _)| weight).sum()
 }
 
 /// The event of a throw below `total`.
 pub(crate) fn event(mut throw: u16, scene: &Scene<'_>) -> Event {
-    for (weight, make) in CHANCES.into_iter().chain(desk::CHANCES) {
+    for (weight, make) in CHANCES.into_iter().chain(desk::CHANCES).chain(changes::CHANCES) {
         if throw < weight {
             return make(scene);
         }
@@ -174,7 +186,11 @@ fn open_in_meeting(scene: &Scene<'_>) -> Event {
 
 fn position(scene: &Scene<'_>) -> Event {
     let value = scene.pick(2, &["support", "no-objection", "reservation text=doc:reservation"]);
-    act("position", &scene.by(scene.anybody(1)), format!("call={} value={value}", scene.call().number))
+    act(
+        "position",
+        &scene.by(&format!("{}/participant", scene.speaker(1))),
+        format!("call={} value={value}", scene.call().number),
+    )
 }
 
 fn respond(scene: &Scene<'_>) -> Event {

@@ -21,6 +21,7 @@
 
 mod acts;
 mod chances;
+mod changes;
 mod composer;
 mod desk;
 mod minutes;
@@ -33,6 +34,7 @@ mod scene;
 mod search;
 mod sequences;
 mod violation;
+mod voices;
 mod world;
 
 use std::collections::BTreeMap;
@@ -86,14 +88,22 @@ fn explore(name: &str, plan: &Plan<'_>) -> Found {
     found
 }
 
+/// The same rows twice: for the first edition of the rules, and for the second, which begins on 1 February 2018.
+fn in_both_editions<'a>(rows: &[&'a str]) -> [Vec<&'a str>; 2] {
+    [rows.to_vec(), [&["2018-01-10 rules.activate swisscom/operator+tsb/operator+tsag/operator"], rows].concat()]
+}
+
 /// Explores, and panics with the shortest rows that lead to a violation, or if no record of these types was accepted.
 fn hold(name: &str, (rows, labels): (&[&str], &[&str]), depth: usize, types: &[&str]) {
     // Without optimisation a record takes about ten times as long.
     let depth = if cfg!(debug_assertions) { 2 } else { depth };
-    let found = explore(name, &Plan { rows, labels, depth, fault: Fault::None, wanted: None });
-    assert!(found.violations.is_empty(), "{name}:\n{}", shown(&found.violations));
-    let missing = types.iter().find(|record_type| !found.accepted.contains_key(**record_type));
-    assert!(cfg!(debug_assertions) || missing.is_none(), "{name}: no {missing:?} in {:?}", found.accepted);
+    for (edition, rows) in (1..).zip(&in_both_editions(rows)) {
+        let name = format!("{name}, edition {edition}");
+        let found = explore(&name, &Plan { rows, labels, depth, fault: Fault::None, wanted: None });
+        assert!(found.violations.is_empty(), "{name}:\n{}", shown(&found.violations));
+        let missing = types.iter().find(|record_type| !found.accepted.contains_key(**record_type));
+        assert!(cfg!(debug_assertions) || missing.is_none(), "{name}: no {missing:?} in {:?}", found.accepted);
+    }
 }
 
 fn shown(violations: &BTreeMap<Violation, Vec<String>>) -> String {
@@ -118,6 +128,17 @@ const CALLED_AGAIN: [&str; 5] = [
 /// Or the objection was withdrawn, and the text approved.
 const APPROVED: [&str; 3] =
     ["2018-02-02 objection.withdraw anna", "2018-03-02 call.close tsb", "2018-03-02 determine chair+tsb"];
+
+/// A call with positions, of which the last is stated three seconds before the second edition begins.
+const STATED: [&str; 7] = [
+    "2018-01-10 rules.activate swisscom/operator+tsb/operator+tsag/operator from=2018-03-01T00:00:00Z",
+    "2018-02-01 call.open chair",
+    "2018-02-01 ipr.call chair call=D1.1-C1",
+    "2018-02-02 position anna value=reservation text=doc:reservation",
+    "2018-02-02 position ben value=reservation text=doc:reservation",
+    "2018-02-02 position carla",
+    "2018-02-28T23:59:57Z position editor/participant",
+];
 
 #[test]
 fn two_texts_and_no_call() {
@@ -202,7 +223,9 @@ fn long_random_sequences_hold() {
 #[test]
 fn short_random_sequences_hold() {
     let after_call = |rows: &[&'static str]| [&CALLED, rows].concat();
-    let starts = vec![Vec::new(), after_call(&[]), after_call(&CALLED_AGAIN), after_call(&APPROVED)];
+    let starts = [Vec::new(), after_call(&[]), after_call(&CALLED_AGAIN), after_call(&APPROVED)];
+    let mut starts: Vec<_> = starts.iter().flat_map(|rows| in_both_editions(rows)).collect();
+    starts.push(STATED.to_vec());
     hold_by_chance("short_random", 100_000, 16, starts);
 }
 

@@ -12,7 +12,7 @@ use plenary_core::{
 use plenary_procedure::{
     act::context::{Applied, Context},
     state::{Deliverable, DeliverableStanding, ObjectionStanding, SubjectState},
-    values::{Document, document::manifest},
+    values::{Document, Edition, document::manifest},
 };
 use serde_json::Value;
 
@@ -20,6 +20,7 @@ use crate::{
     receipts,
     rows::{secret, who},
     violation::Violation,
+    voices::Voices,
     world::World,
 };
 
@@ -28,7 +29,7 @@ use crate::{
 pub(crate) struct CallNote {
     pub(crate) deliverable: String,
     pub(crate) manifest: String,
-    opened: Moment,
+    pub(crate) opened: Moment,
     pub(crate) closes: Moment,
     /// The days that it needs.
     days_needed: u32,
@@ -89,6 +90,9 @@ pub(crate) struct Minutes {
     interests: BTreeSet<(String, String)>,
     /// The keys in force.
     keys: BTreeMap<String, BTreeSet<String>>,
+    /// Who has added a key.
+    pub(crate) devices: BTreeSet<String>,
+    pub(crate) voices: Voices,
     /// How often somebody's key was replaced.
     pub(crate) renewals: BTreeMap<String, usize>,
     /// The meetings that were announced.
@@ -162,9 +166,11 @@ impl Minutes {
         violations.extend(usurpation(record, context.time, before));
         violations.extend(receipts::check(record, context, applied, worlds));
         violations.extend(self.amendment(record, applied, worlds));
+        violations.extend(self.voices.note(record, context, applied, &self.calls));
+        violations.extend(self.closing(record, context, applied));
         self.keep_texts(record, applied, context.time, before);
         self.keep_papers(record, applied);
-        self.keep_people(record);
+        self.keep_people(file, context.edition);
         for (subject, _) in &applied.changes {
             // As it is stored, which a planted fault may have changed.
             if let Some(SubjectState::Deliverable(deliverable)) = after.state(&subject.to_string()) {
@@ -285,6 +291,16 @@ impl Minutes {
         violations
     }
 
+    /// From edition 2 on the chair may close a call in the room, which is then its time.
+    fn closing(&mut self, record: &Record, context: &Context, applied: &Applied) -> Option<Violation> {
+        let is_aborted = applied.findings.iter().any(|finding| finding.facts.contains_key("call_aborted"));
+        let number = text(&record.body, "call").filter(|_| record.record_type == "call.close" && !is_aborted)?;
+        let call = self.calls.get_mut(number).filter(|call| context.time <= call.closes)?;
+        call.closes = context.time.minus_ms(1);
+        let is_chair = record.signers[0].role.as_str() == "chair";
+        (!is_chair || context.edition < Edition::Two || 0 < call.days_needed).then_some(Violation::CutShort)
+    }
+
     fn approval(&self, body: &Object, time: Moment) -> Vec<Violation> {
         let number = text(body, "call").unwrap();
         let call = &self.calls[number];
@@ -344,7 +360,7 @@ impl Minutes {
                 let meeting = text(body, "meeting").map(|meeting| format!("meeting/{meeting}"));
                 self.asked.insert(meeting.unwrap_or_else(|| named("call")));
             }
-            "objection.raise" => {
+            "objection.raise" if !number.is_empty() => {
                 let (deliverable, by) = (deliverable_of(&named("call")).to_owned(), record.signers[0].who.to_string());
                 let against = self.calls[&named("call")].manifest.clone();
                 self.objections.insert(number, ObjectionNote { deliverable, by, against, standing: "open".to_owned() });
@@ -424,7 +440,8 @@ impl Minutes {
         }
     }
 
-    fn keep_people(&mut self, record: &Record) {
+    fn keep_people(&mut self, file: &RecordFile, edition: Edition) {
+        let record = file.record();
         let body = &record.body;
         let named = |field: &str| text(body, field).unwrap_or_default().to_owned();
         match record.record_type.as_str() {
@@ -432,9 +449,17 @@ impl Minutes {
             "participant.enroll" => drop(self.keys.insert(named("pid"), BTreeSet::from([named("key")]))),
             "participant.merge" => drop(self.keys.remove(&named("supersedes"))),
             "key.revoke" => drop(self.keys.entry(named("who")).or_default().remove(&named("key"))),
+            "key.add" => {
+                self.devices.insert(named("who"));
+                self.keys.entry(named("who")).or_default().insert(named("key"));
+            }
             "key.rotate" | "key.recover" => {
                 *self.renewals.entry(named("who")).or_default() += 1;
-                self.keys.insert(named("who"), BTreeSet::from([named("key")]));
+                // From edition 2 on a key replaces itself alone.
+                let keeps_others = record.record_type == "key.rotate" && Edition::Two <= edition;
+                let keys = self.keys.entry(named("who")).or_default();
+                keys.retain(|key| keeps_others && file.signatures().iter().all(|it| it.key().to_string() != *key));
+                keys.insert(named("key"));
             }
             _ => {}
         }

@@ -7,6 +7,7 @@ use plenary_core::{
 use plenary_procedure::{
     act::context::{Applied, Context},
     state::{Contribution, Meeting, Standing, SubjectState},
+    values::Edition,
 };
 
 use crate::{minutes::text, violation::Violation, world::World};
@@ -41,7 +42,8 @@ pub(crate) fn check(
 /// The earliest moment that anybody vouches for.
 fn shown(record: &Record, context: &Context, meeting: &Meeting) -> Moment {
     match text(&record.body, "received").and_then(Moment::parse) {
-        // The secretariat's word counts for three days.
+        // The secretariat's word counts for three days, and from edition 2 on for good.
+        Some(received) if Edition::Two <= context.edition => received,
         Some(received) if date(meeting, context.time).days_since(date(meeting, received)) <= ENTRY_DAYS => received,
         Some(_) => context.time,
         // A signature counts for ten minutes after the deadline.

@@ -10,6 +10,9 @@ pub(crate) const DAY_MS: u64 = 24 * 3_600_000;
 /// Who takes part; all but the first three sign as participants alone.
 pub(crate) const PEOPLE: [&str; 6] = ["chair", "vice", "editor", "anna", "ben", "carla"];
 
+/// Who states positions: three of one organisation, of whom the last is enrolled late or never.
+pub(crate) const SPEAKERS: [&str; 5] = ["anna", "ben", "carla", "editor", "dora"];
+
 /// A world, and dice for the details of one act in it.
 pub(crate) struct Scene<'a> {
     pub(crate) world: &'a World,
@@ -45,16 +48,21 @@ impl<'a> Scene<'a> {
         self.time.plus_ms(days * DAY_MS)
     }
 
-    /// Somebody with the key that is in force now.
+    /// Somebody with the key that is in force now, or seldom with one that they may have added.
     pub(crate) fn by(&self, signer: &str) -> String {
         let name = signer.split('/').next().unwrap();
-        let key = self.world.minutes.key_name(name);
+        let has_device = self.world.minutes.devices.contains(&who(name)) && self.seldom(3, 5);
+        let key = if has_device { format!("{name}-device") } else { self.world.minutes.key_name(name) };
         if key == name { signer.to_owned() } else { format!("{signer}~{key}") }
     }
 
     /// Somebody other than the officers.
     pub(crate) fn anybody(&self, die: usize) -> &'static str {
         self.pick(die, &PEOPLE[3..])
+    }
+
+    pub(crate) fn speaker(&self, die: usize) -> &'static str {
+        self.pick(die, &SPEAKERS)
     }
 
     /// Somebody whose key was revoked, if there is one.

@@ -15,6 +15,14 @@ pub(crate) enum Violation {
     Unfounded,
     /// It was approved after a shorter call than the terms ask for, and nobody waived that.
     Hurried,
+    /// A call was closed before its time, other than by the chair in the meeting in which it was put.
+    CutShort,
+    /// What somebody stated counts although they took no part when the call was opened, or does not although they did.
+    Misheard,
+    /// A determination shows other numbers of reservations or speakers than the positions that stand.
+    Miscounted,
+    /// Somebody worked in the group who had left it.
+    Absent,
     /// It was approved without the patent question.
     PatentsUnasked,
     /// It was approved while a patent's holder refuses a licence, and nobody waived that.
@@ -57,6 +65,10 @@ impl fmt::Display for Violation {
             Self::OtherText => "approved on another text than the one that was called",
             Self::Unfounded => "approved without a determination, or before the call was over",
             Self::Hurried => "approved after a call that was too short, and that is not waived",
+            Self::CutShort => "a call was closed before its time",
+            Self::Misheard => "a statement was taken as a comment and is none, or the other way round",
+            Self::Miscounted => "reservations or speakers are not counted as they stand",
+            Self::Absent => "taken from somebody who has left",
             Self::PatentsUnasked => "approved without the patent question",
             Self::Unlicensed => "approved while a licence is refused, and that is not waived",
             Self::Challenged => "sent while a challenge was open",

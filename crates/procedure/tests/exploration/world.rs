@@ -18,6 +18,7 @@ use plenary_procedure::{
     execute::genesis::genesis_states,
     record::Refusal,
     state::{MeetingKind, SubjectState},
+    values::Edition,
 };
 
 use crate::{composer::Composer, minutes::Minutes, rows::genesis, violation::Violation};
@@ -62,7 +63,7 @@ pub(crate) struct World {
     pub(crate) minutes: Minutes,
     /// Whether records are corrected and voided.
     keeps: bool,
-    /// The last record of each type, if so.
+    /// The last record of each type if so, and else of those that later records name or the rules read.
     kept: BTreeMap<String, Rc<Kept>>,
     /// Ledger time.
     pub(crate) time: Moment,
@@ -153,6 +154,11 @@ impl World {
         self.known(&Subject::parse(subject)?).map(|known| &known.state)
     }
 
+    fn edition_at(&self, time: Moment) -> Edition {
+        let Some(SubjectState::Rules(activations)) = self.state("rules") else { return Edition::One };
+        activations.edition_at(time, Edition::NEWEST).unwrap()
+    }
+
     /// Whether somebody holds a role, such as `chair` or `editor/D1.1`, at `time`.
     pub(crate) fn serves(&self, somebody: &str, role: &str, time: Moment) -> bool {
         let Some(SubjectState::Role(role)) = self.state(&format!("fg-dlt/role/{role}")) else { return false };
@@ -222,6 +228,7 @@ impl World {
 
     /// Applies a record, again if it was accepted, and asks every invariant of what came of it.
     pub(crate) fn take(&self, file: &RecordFile, context: &Context, fault: Fault) -> (Taken, Vec<Violation>) {
+        let context = &Context { edition: self.edition_at(context.time), ..context.clone() };
         let applied = match apply(file, context, &Stored(self)) {
             Ok(applied) => applied,
             Err(ApplyError::View(error)) => error,
@@ -240,8 +247,6 @@ impl World {
         let record_type = file.record().record_type.as_str();
         if next.keeps || ["ruleset", "erasure.request"].contains(&record_type) {
             next.last.insert(record_type.to_owned(), file.id());
-        }
-        if next.keeps {
             next.kept.insert(record_type.to_owned(), Rc::new(keep(file, context, &applied)));
         }
         let mut minutes = std::mem::take(&mut next.minutes);
