@@ -129,15 +129,13 @@ const CALLED_AGAIN: [&str; 5] = [
 const APPROVED: [&str; 3] =
     ["2018-02-02 objection.withdraw anna", "2018-03-02 call.close tsb", "2018-03-02 determine chair+tsb"];
 
-/// A call with positions, of which the last is stated three seconds before the second edition begins.
-const STATED: [&str; 7] = [
-    "2018-01-10 rules.activate swisscom/operator+tsb/operator+tsag/operator from=2018-03-01T00:00:00Z",
-    "2018-02-01 call.open chair",
+/// A call with positions that are stated before February, two of them by people of one organisation.
+const STATED: [&str; 5] = [
+    "2018-01-15 call.open chair",
+    "2018-01-16 position anna value=reservation text=doc:reservation",
+    "2018-01-16 position ben value=reservation text=doc:reservation",
+    "2018-01-16 position vice/participant",
     "2018-02-01 ipr.call chair call=D1.1-C1",
-    "2018-02-02 position anna value=reservation text=doc:reservation",
-    "2018-02-02 position ben value=reservation text=doc:reservation",
-    "2018-02-02 position carla",
-    "2018-02-28T23:59:57Z position editor/participant",
 ];
 
 #[test]
@@ -148,6 +146,12 @@ fn two_texts_and_no_call() {
 #[test]
 fn a_call_with_an_objection() {
     hold("a call with an objection", (&CALLED, &ONE), 5, &["determine", "call.void", "objection.dispose", "transmit"]);
+}
+
+/// The second edition counts on from the names that the first has noted.
+#[test]
+fn a_call_with_positions() {
+    hold("a call with positions", (&STATED, &ONE), 4, &["position", "objection.raise", "determine"]);
 }
 
 #[test]
@@ -223,9 +227,8 @@ fn long_random_sequences_hold() {
 #[test]
 fn short_random_sequences_hold() {
     let after_call = |rows: &[&'static str]| [&CALLED, rows].concat();
-    let starts = [Vec::new(), after_call(&[]), after_call(&CALLED_AGAIN), after_call(&APPROVED)];
-    let mut starts: Vec<_> = starts.iter().flat_map(|rows| in_both_editions(rows)).collect();
-    starts.push(STATED.to_vec());
+    let starts = [Vec::new(), STATED.to_vec(), after_call(&[]), after_call(&CALLED_AGAIN), after_call(&APPROVED)];
+    let starts = starts.iter().flat_map(|rows| in_both_editions(rows)).collect();
     hold_by_chance("short_random", 100_000, 16, starts);
 }
 
