@@ -138,6 +138,15 @@ const STATED: [&str; 5] = [
     "2018-02-01 ipr.call chair call=D1.1-C1",
 ];
 
+/// Every search would hold as well if the first edition judged it twice.
+#[test]
+fn each_edition_judges_its_own_start() {
+    let composer = Composer::new();
+    let takes_leave =
+        |rows| start(&composer, rows).world.after(&composer, "2018-02-01 participant.leave anna", Fault::None).is_ok();
+    assert_eq!(in_both_editions(&STATED).map(takes_leave), [false, true]);
+}
+
 #[test]
 fn two_texts_and_no_call() {
     hold("two texts and no call", (&[], &BOTH), 5, &["objection.raise", "call.resume", "ruleset", "determine"]);
@@ -209,6 +218,8 @@ fn hold_by_chance(name: &str, usual: u64, events_max: usize, starts: Vec<Vec<&'s
                 "{name}, seed {seed}: {cases} sequences, {count} records accepted, {refused} refused\n{accepted:?}"
             );
             assert!(u64::from(cases) < usual || 100_000 <= count + refused);
+            let reaches_edition_2 = accepted.contains_key("participant.return");
+            assert!(u64::from(cases) < usual || reaches_edition_2, "{name}: no record of edition 2 was accepted");
         }
         Err(played) => panic!(
             "seed {seed}: {}\n{}\nagain: SEED={seed} CASES={cases} cargo test --release -p plenary-procedure --test exploration {name}",

@@ -10,7 +10,7 @@ pub(crate) const DAY_MS: u64 = 24 * 3_600_000;
 /// Who takes part; all but the first three sign as participants alone.
 pub(crate) const PEOPLE: [&str; 6] = ["chair", "vice", "editor", "anna", "ben", "carla"];
 
-/// Who states positions: three of one organisation, of whom the last is enrolled late or never.
+/// Who states positions. The last three begin in one organisation, and Dora is enrolled late or never.
 pub(crate) const SPEAKERS: [&str; 5] = ["anna", "ben", "carla", "editor", "dora"];
 
 /// A world, and dice for the details of one act in it.
