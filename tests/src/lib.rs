@@ -1,5 +1,5 @@
 //! What the tests of all crates share: a ledger in memory and a node that shows it, a peer that keeps no limit, a
-//! disk that loses its power, a browser, other people's programs, and the simulator.
+//! disk that loses its power, a browser, other people's programs, the rules' tables, and the simulator.
 #![allow(
     clippy::arithmetic_side_effects,
     clippy::expect_used,
@@ -27,4 +27,5 @@ pub mod records;
 pub mod schema;
 pub mod simulator;
 pub mod skip;
+pub mod tables;
 pub mod walk;

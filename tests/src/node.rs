@@ -62,7 +62,7 @@ pub struct Profile {
     pub tells_of_dossiers: bool,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Inner {
     ledger: Ledger,
     chains: BTreeMap<Subject, Vec<u64>>,
@@ -146,6 +146,13 @@ impl Node {
             Self { ledger: founded, validators, profile, inner: Mutex::new(inner), growth: watch::Sender::new(0) };
         node.show(&mut node.inner.lock().unwrap(), &delta, None);
         Arc::new(node)
+    }
+
+    /// Another node with the same ledger, which goes its own way from here on.
+    pub fn branch(&self) -> Arc<Self> {
+        let inner = self.inner.lock().unwrap().clone();
+        let growth = watch::Sender::new(inner.ledger.memory.head.log.size);
+        Arc::new(Self { ledger: self.ledger.clone(), inner: Mutex::new(inner), growth, ..*self })
     }
 
     /// The ledger's identity.

@@ -10,22 +10,20 @@
 use std::{cmp::Reverse, collections::BTreeMap, fmt::Write as _, fs, path::PathBuf};
 
 use plenary_procedure::rules::{RULES, rule::Source};
+use plenary_tests::tables;
 
 /// The most tables that are named for a rule.
 const TABLES_MAX: usize = 3;
 
 /// The tables of `tests/rules` that have rows for each rule, those with the most rows first.
 fn tables() -> BTreeMap<String, Vec<String>> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/rules");
     let mut rows: BTreeMap<(String, String), usize> = BTreeMap::new();
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        let table = path.file_stem().unwrap().to_str().unwrap().to_owned();
+    for table in tables::names() {
         // The cases and limits across all nouns are no rule's own table.
         if ["edge-cases", "limits"].contains(&table.as_str()) {
             continue;
         }
-        for line in fs::read_to_string(&path).unwrap().lines() {
+        for line in tables::read(&table).lines() {
             let rule = line.split(' ').find(|word| *word != "refused").unwrap_or_default();
             *rows.entry((rule.to_owned(), table.clone())).or_default() += 1;
         }

@@ -15,7 +15,8 @@
 //! A line begins with ledger time; a date alone means noon UTC. Then come the
 //! type, the signers (`chair+tsb`, or `ben/delegate` for another role than the
 //! usual one) and the fields that differ from the sample of that type in
-//! `samples`. `@signed`, `@at` and `@expires` are times of the record itself.
+//! `tests/src/tables/samples.rs`. `@signed`, `@at` and `@expires` are times of
+//! the record itself.
 //! `32 times` before a line makes 32 records of it, with their numbers for `%`,
 //! and the number before for `^`.
 //! `show` and a subject is no record: it says how many the chain of the subject
@@ -25,76 +26,26 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 #![allow(clippy::print_stdout, clippy::arithmetic_side_effects, reason = "a test may do so")]
 
-use std::{collections::BTreeSet, fs, path::PathBuf, sync::LazyLock};
+use std::{collections::BTreeSet, fs, sync::LazyLock};
 
 use plenary_procedure::{
     record::RecordType,
     rules::{RULES, rule::Severity},
     values::Edition,
 };
+use plenary_tests::tables::{Block, blocks, folder, names, read};
 
 mod bench;
 mod chains;
 mod omissions;
-mod rows;
-mod samples;
 mod situations;
 
 use bench::Bench;
 use chains::Naming;
 use omissions::Omission;
 
-fn folder() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/rules")
-}
-
-fn read(name: &str) -> String {
-    let path = folder().join(format!("{name}.txt"));
-    fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
-}
-
-/// One block of a table.
-struct Block {
-    /// Its lines as they stand before the dashes.
-    head: String,
-    /// What stands under the dashes; none for a prelude.
-    expected: Option<String>,
-}
-
-impl Block {
-    fn records(&self) -> impl Iterator<Item = String> {
-        let lines = self.head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-        lines.flat_map(|line| match line.split_once(" times ") {
-            Some((count, line)) => {
-                let numbered = |at: usize| line.replace('%', &at.to_string()).replace('^', &(at - 1).to_string());
-                (1..=count.parse().unwrap()).map(numbered).collect()
-            }
-            None => vec![line.to_owned()],
-        })
-    }
-}
-
-fn blocks(text: &str) -> Vec<Block> {
-    let parts = text.split("\n\n").map(str::trim).filter(|part| !part.is_empty());
-    parts
-        .map(|part| match part.split_once("\n----\n") {
-            Some((head, expected)) => Block { head: head.to_owned(), expected: Some(expected.to_owned()) },
-            None => match part.strip_suffix("\n----") {
-                Some(head) => Block { head: head.to_owned(), expected: Some(String::new()) },
-                None => Block { head: part.to_owned(), expected: None },
-            },
-        })
-        .collect()
-}
-
 fn prelude(bench: &mut Bench, block: &Block) {
-    for line in block.records() {
-        if let Some(name) = line.strip_prefix("use ") {
-            for block in blocks(&read(name)).iter().filter(|block| block.expected.is_none()) {
-                prelude(bench, block);
-            }
-            continue;
-        }
+    for line in block.rows() {
         let outcome = bench.run(&line);
         assert!(outcome.starts_with("accepted"), "the prelude {line:?} is {outcome}");
     }
@@ -102,7 +53,7 @@ fn prelude(bench: &mut Bench, block: &Block) {
 
 fn outcome(bench: &mut Bench, block: &Block) -> String {
     let mut last = String::new();
-    for line in block.records() {
+    for line in block.rows() {
         assert!(!last.starts_with("refused"), "before the last line of\n{}\nstands {last}", block.head);
         last = bench.run(&line);
     }
@@ -184,14 +135,6 @@ static TABLES: LazyLock<Vec<Ran>> = LazyLock::new(|| {
     let tables = names().into_iter().map(|name| run(&name));
     tables.inspect(|ran| assert!(!*IS_FIRST_ENOUGH || ran.differences().is_empty(), "{} differs", ran.name)).collect()
 });
-
-fn names() -> Vec<String> {
-    let entries = fs::read_dir(folder()).unwrap();
-    let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
-    let mut names: Vec<String> = names.filter_map(|name| name.strip_suffix(".txt").map(str::to_owned)).collect();
-    names.sort();
-    names
-}
 
 #[test]
 fn the_tables_hold() {

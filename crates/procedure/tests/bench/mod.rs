@@ -22,13 +22,13 @@ use plenary_procedure::{
     state::{Activations, Noun as _, SubjectState},
     values::Edition,
 };
+use plenary_tests::tables::rows::{compose, genesis, secret, who};
 use serde_json::Value;
 
 use crate::{
     IS_FIRST_ENOUGH,
     chains::{self, Known, Naming},
     omissions::{self, Joined, Omission},
-    rows::{compose, genesis, secret, who},
 };
 
 #[derive(Clone, Default)]

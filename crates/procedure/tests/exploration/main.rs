@@ -26,10 +26,6 @@ mod composer;
 mod desk;
 mod minutes;
 mod receipts;
-#[path = "../rows/mod.rs"]
-mod rows;
-#[path = "../samples/mod.rs"]
-mod samples;
 mod scene;
 mod search;
 mod sequences;
@@ -40,6 +36,7 @@ mod world;
 use std::collections::BTreeMap;
 
 use composer::Composer;
+use plenary_tests::tables::rows;
 use search::{Found, Plan, search};
 use sequences::{Start, Trial};
 use violation::Violation;

@@ -18,8 +18,7 @@ use plenary_procedure::{
     replay::founding_subjects,
     state::SubjectState,
 };
-
-use crate::rows::genesis;
+use plenary_tests::tables::rows::genesis;
 
 /// The type of a record, and a subject that can be left out beside it.
 pub(crate) type Omission = (String, Subject);

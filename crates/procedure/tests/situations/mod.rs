@@ -12,8 +12,9 @@
 //! Where edition 1 judges otherwise, the row must say how. `UPDATE=1` writes nothing here.
 
 use plenary_procedure::values::Edition;
+use plenary_tests::tables::{Block, rows::words};
 
-use crate::{Block, bench::Bench, rows::words};
+use crate::bench::Bench;
 
 /// What the names of such tables begin with.
 pub(crate) const PREFIX: &str = "situations-";
@@ -29,7 +30,7 @@ pub(crate) fn check(block: &Block, newest: &str, mut bench: Bench) -> Option<Str
     assert!(name.starts_with("# ") && name.ends_with(')'), "a situation has a name and a clause: {name}");
     bench.edition = Some(Edition::One);
     let mut first = String::new();
-    for line in block.records() {
+    for line in block.rows() {
         if !first.starts_with("refused") {
             first = bench.run(&line);
         }

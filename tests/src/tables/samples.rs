@@ -1,13 +1,13 @@
 //! A sample body for each type of record; a line of a table states what differs.
 
-use serde_json::{Value, json};
-
-use crate::rows::{document, secret, who};
 use plenary_core::{hash::Digest, signature::MemberKey};
 use plenary_procedure::values::{Edition, document::manifest};
+use serde_json::{Value, json};
+
+use super::rows::{document, secret, who};
 
 /// The offsets of the places where the group met; `UTC+14:00` has that one all the year.
-pub(crate) fn zone(name: &str) -> Value {
+pub(super) fn zone(name: &str) -> Value {
     // `Europe/Zurich 2020` is the table of that year.
     if let Some(name) = name.strip_suffix(" 2020") {
         return json!({"name": name, "offsets": [
@@ -61,18 +61,18 @@ fn counts() -> Value {
 }
 
 /// The items of an agenda, one of which deals with `documents`.
-pub(crate) fn items(documents: Value) -> Value {
+pub(super) fn items(documents: Value) -> Value {
     json!([{"item": "1", "title": "Opening"}, {"item": "4.2", "title": "Use cases", "documents": documents}])
 }
 
 /// A meeting of one day in a plan.
-pub(crate) fn planned(day: &str) -> Value {
+pub(super) fn planned(day: &str) -> Value {
     json!({"from": day, "to": day, "title": "Geneva"})
 }
 
 /// The sample of a type.
 #[expect(clippy::too_many_lines, reason = "one sample for each type")]
-pub(crate) fn body(record_type: &str) -> Value {
+pub(super) fn body(record_type: &str) -> Value {
     let text = manifest(&[document("text-1")]).to_string();
     match record_type {
         "ruleset" => json!({
@@ -366,7 +366,7 @@ pub(crate) fn body(record_type: &str) -> Value {
 }
 
 /// An entry of a list of registrations: `anna`, or `anna@2018-03-01` with the day on which it was received.
-pub(crate) fn registration(text: &str) -> Value {
+pub(super) fn registration(text: &str) -> Value {
     let (name, day) = text.split_once('@').unwrap_or((text, "2018-03-01"));
     json!({"participant": who(name), "mode": "remote", "received": format!("{day}T09:00:00Z")})
 }

@@ -17,7 +17,7 @@ use plenary_core::{
 use plenary_procedure::validators::preparation::KeyProofs;
 use serde_json::{Value, json};
 
-use super::{ledger, place, secret};
+use super::rows::{ledger, place, secret};
 
 fn key_name(text: &str) -> KeyName {
     KeyName::parse(text).unwrap()
@@ -47,7 +47,7 @@ fn seats(names: &[&str], made: &str) -> Policy {
 }
 
 /// The policy of these validators in an epoch.
-pub(crate) fn policy(names: &[&str], epoch: u64) -> String {
+pub(super) fn policy(names: &[&str], epoch: u64) -> String {
     seats(names, &epoch.to_string()).to_string()
 }
 
@@ -110,7 +110,7 @@ fn text(value: Option<Value>) -> Option<String> {
 }
 
 /// Puts what is meant in place of the words of a row.
-pub(crate) fn expand(type_word: &str, body: &mut Value) {
+pub(super) fn expand(type_word: &str, body: &mut Value) {
     match type_word {
         "validators.prepare" => prepare(body),
         "validators.change" => change(body),

@@ -18,18 +18,16 @@ use plenary_procedure::{
     record::{Reach, RecordType},
     values::{Deadline, Document, Edition, Text, Title, Words, Zone, document::manifest},
 };
-use plenary_tests::passkey::Authenticator;
 use serde_json::Value;
 
-use crate::samples;
-
-pub(crate) mod validators;
+use super::{samples, validators};
+use crate::passkey::Authenticator;
 
 /// Signs a line with the key of a name.
-pub(crate) type Sign<'a> = &'a dyn Fn(&str, &[u8]) -> String;
+pub type Sign<'a> = &'a dyn Fn(&str, &[u8]) -> String;
 
 /// The genesis line of every table.
-pub(crate) fn genesis() -> Genesis {
+pub fn genesis() -> Genesis {
     let authority = |who: &str, role: &str| Authority {
         who: Name::parse(who).unwrap(),
         role: Name::parse(role).unwrap(),
@@ -59,12 +57,14 @@ pub(crate) fn genesis() -> Genesis {
     }
 }
 
-fn ledger() -> Digest {
+pub(super) fn ledger() -> Digest {
     Digest::of(b"ledger")
 }
 
-/// The record file of one line, and what is the same for its block. `last` holds the id of the last record of each type.
-pub(crate) fn compose(line: &str, last: &BTreeMap<String, Digest>, sign: Sign<'_>) -> (RecordFile, Context) {
+/// The record file of one line, and what is the same for its block.
+///
+/// `last` holds the id of the last record of each type, and under `genesis` that of a ledger which was really founded.
+pub fn compose(line: &str, last: &BTreeMap<String, Digest>, sign: Sign<'_>) -> (RecordFile, Context) {
     let words = words(line);
     let [time, type_word, signers, fields @ ..] = words.as_slice() else { panic!("{line:?} is no record") };
     let time = moment(time);
@@ -82,10 +82,11 @@ pub(crate) fn compose(line: &str, last: &BTreeMap<String, Digest>, sign: Sign<'_
     }
     expand(type_word, &mut body);
     validators::expand(type_word, &mut body);
-    let file = file(type_word, signers, &own, (time, body), sign);
+    let ledger = last.get("genesis").copied().unwrap_or_else(ledger);
+    let file = file(type_word, signers, &own, (ledger, time, body), sign);
     let height = own.get("height").map_or(1, |text| text.parse().unwrap());
     let context = Context {
-        ledger: ledger(),
+        ledger,
         height: Height::new(height).unwrap(),
         time,
         grace_ms: 600_000,
@@ -101,10 +102,10 @@ fn file(
     type_word: &str,
     signers: &str,
     own: &BTreeMap<String, String>,
-    row: (Moment, Value),
+    row: (Digest, Moment, Value),
     sign: Sign<'_>,
 ) -> RecordFile {
-    let (time, body) = row;
+    let (ledger, time, body) = row;
     let own_time = |name: &str, usual: Moment| own.get(name).map_or(usual, |text| moment(text));
     let signed = own_time("signed", time);
     let reach = RecordType::parse(type_word).map_or(Reach::Group, RecordType::reach);
@@ -122,7 +123,7 @@ fn file(
         body: body.as_object().unwrap().clone(),
         expires: own_time("expires", signed.plus_ms(24 * 3_600_000)),
         group: Name::parse(group),
-        ledger: own.get("ledger").map_or_else(ledger, |text| Digest::of(text.as_bytes())),
+        ledger: own.get("ledger").map_or(ledger, |text| Digest::of(text.as_bytes())),
         signed,
         record_type: type_word.to_owned(),
     };
@@ -226,7 +227,7 @@ fn patent(number: &str) -> Value {
 }
 
 /// Puts `value` at a path such as `decision.meeting`, or takes away what is there.
-fn place(body: &mut Value, path: &str, value: Option<Value>) {
+pub(super) fn place(body: &mut Value, path: &str, value: Option<Value>) {
     let (parent, name) = path.rsplit_once('.').unwrap_or(("", path));
     let mut at = body;
     for part in parent.split('.').filter(|part| !part.is_empty()) {
@@ -269,12 +270,12 @@ fn expand(type_word: &str, body: &mut Value) {
 }
 
 /// The key of somebody; `anna2` is another one than `anna`.
-pub(crate) fn secret(name: &str) -> SigningKey {
+pub fn secret(name: &str) -> SigningKey {
     SigningKey::from_bytes(Digest::of(format!("key/{name}").as_bytes()).as_bytes())
 }
 
 /// The `who` of somebody: organisations by their id, people by a pid that hides the name.
-pub(crate) fn who(name: &str) -> String {
+pub fn who(name: &str) -> String {
     let known = ["tsag", "tsb", "sg17", "caict", "swisscom", "itu", "univ", "one", "two", "three", "four"];
     if known.contains(&name) || name.starts_with("org-") {
         return name.to_owned();
@@ -295,12 +296,13 @@ fn usual_role(name: &str) -> &str {
     }
 }
 
-pub(crate) fn moment(text: &str) -> Moment {
+fn moment(text: &str) -> Moment {
     let text = if text.len() == 10 { format!("{text}T12:00:00Z") } else { text.to_owned() };
     Moment::parse(&text).unwrap_or_else(|| panic!("{text} is no time"))
 }
 
-pub(crate) fn document(name: &str) -> Document {
+/// A document whose content is its name.
+pub fn document(name: &str) -> Document {
     Document {
         digest: Text(Digest::of(name.as_bytes())),
         bytes: 1_024,
@@ -310,7 +312,7 @@ pub(crate) fn document(name: &str) -> Document {
 }
 
 /// Splits at spaces that are not in quotation marks.
-pub(crate) fn words(line: &str) -> Vec<String> {
+pub fn words(line: &str) -> Vec<String> {
     let (mut words, mut word, mut quoted) = (Vec::new(), String::new(), false);
     for character in line.chars() {
         match character {
