@@ -155,6 +155,11 @@ impl Node {
         Arc::new(Self { ledger: self.ledger.clone(), inner: Mutex::new(inner), growth, ..*self })
     }
 
+    /// The ledger as it is now.
+    pub fn held(&self) -> Ledger {
+        self.inner.lock().unwrap().ledger.clone()
+    }
+
     /// The ledger's identity.
     pub fn id(&self) -> Digest {
         self.ledger.id()

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use plenary_core::{genesis::Genesis, hash::Digest, record::NAMESPACE, signature::sign};
 use plenary_procedure::values::Edition;
 
-use super::{blocks, read, rows};
+use super::{Block, blocks, names, read, rows};
 use crate::{
     ledger::Validators,
     node::{Node, Profile},
@@ -30,52 +30,78 @@ const PROFILE: Profile = Profile {
 const ACTIVATION: &str =
     "2017-05-05 rules.activate swisscom/operator+tsb/operator+tsag/operator from=2017-05-10T12:00:00Z";
 
-/// A ledger after the rows of a block.
+/// A ledger after some rows.
 #[derive(Debug)]
 pub struct Case {
-    /// The table, the edition and the rows, for a failure to show.
+    /// The edition and the last block of rows, for a failure to show.
     pub name: String,
     /// The node that holds it.
     pub node: Arc<Node>,
-    /// The ids of the block's own records.
-    pub records: Vec<Digest>,
-    last: BTreeMap<String, Digest>,
+    /// The id of the last record of each type.
+    pub last: BTreeMap<String, Digest>,
+    /// The id of the last record of all.
+    pub record: Digest,
     edition: Edition,
 }
 
 impl Case {
+    /// The ledger after these rows, one a line, which the rules must take. Edition 2 is put in force unless they do so.
+    pub fn after(rows: &str) -> Self {
+        let block = Block { head: rows.to_owned(), expected: None };
+        let activates = block.rows().iter().any(|row| row.contains(" rules.activate "));
+        let mut case = Self::found(if activates { Edition::One } else { Edition::Two }).branch(&block);
+        for row in block.rows() {
+            assert!(case.play(&row), "{row} is refused");
+        }
+        case
+    }
+
+    fn found(edition: Edition) -> Self {
+        let genesis = Genesis { policy: VALIDATORS.policy().to_string(), ..rows::genesis() };
+        let node = Node::new(&genesis, VALIDATORS, PROFILE);
+        let last = BTreeMap::from([("genesis".to_owned(), node.id())]);
+        Self { name: String::new(), node, last, record: Digest::ZERO, edition }
+    }
+
+    fn branch(&self, block: &Block) -> Self {
+        let name = format!("edition {}, after\n{}", self.edition.number(), block.head);
+        Self { name, node: self.node.branch(), last: self.last.clone(), ..*self }
+    }
+
     /// Gives the node a row; says whether the rules took it.
-    pub fn play(&mut self, row: &str) -> bool {
+    fn play(&mut self, row: &str) -> bool {
         let (file, _) = rows::compose(row, &self.last, &|key, line| sign(&rows::secret(key), line, NAMESPACE).unwrap());
         let (id, record_type) = (file.id(), file.record().record_type.clone());
         if !file.verify().is_ok_and(|record| self.node.append(&record).is_ok()) {
             return false;
         }
-        self.records.push(id);
         self.last.insert(record_type, id);
-        if self.edition == Edition::Two && !self.last.contains_key("rules.activate") && row != ACTIVATION {
+        // It is refused until the organisations that sign it are there.
+        if self.edition == Edition::Two && !self.last.contains_key("rules.activate") {
             self.play(ACTIVATION);
         }
+        self.record = id;
         true
-    }
-
-    fn branch(&self, name: String) -> Self {
-        Self { name, node: self.node.branch(), records: Vec::new(), last: self.last.clone(), edition: self.edition }
     }
 }
 
-/// The cases of a table that leave a record behind; with `Edition::Two`, that edition is put in force at the start.
-pub fn cases(table: &str, edition: Edition) -> impl Iterator<Item = Case> {
-    let node = Node::new(&Genesis { policy: VALIDATORS.policy().to_string(), ..rows::genesis() }, VALIDATORS, PROFILE);
-    let last = BTreeMap::from([("genesis".to_owned(), node.id())]);
-    let mut trunk = Case { name: String::new(), node, records: Vec::new(), last, edition };
-    blocks(&read(table)).into_iter().filter_map(move |block| {
-        let mut case = trunk.branch(format!("{table}.txt, edition {}:\n{}", edition.number(), block.head));
-        // A later row may name the record that the other edition, or a real block's time, has refused.
-        block.rows().iter().filter(|row| !row.starts_with("show ")).all(|row| case.play(row));
-        if block.expected.is_none() {
-            trunk = case.branch(String::new());
-        }
-        (!case.records.is_empty()).then_some(case)
+/// The blocks of all tables whose rows a node takes; with `Edition::Two`, that edition is put in force at the start.
+///
+/// Rows about validators are not among them, since their proofs are made for no ledger that was really founded.
+pub fn all(edition: Edition) -> impl Iterator<Item = Case> {
+    names().into_iter().flat_map(move |table| {
+        let mut trunk = Case::found(edition);
+        blocks(&read(&table)).into_iter().filter_map(move |block| {
+            let mut case = trunk.branch(&block);
+            let rows: Vec<String> = block.rows().into_iter().filter(|row| !row.starts_with("show ")).collect();
+            if block.expected.is_none() {
+                // A table's own activation is refused where edition 2 is in force already.
+                rows.iter().for_each(|row| _ = case.play(row));
+                trunk = case.branch(&block);
+            } else if !rows.iter().all(|row| case.play(row)) {
+                return None;
+            }
+            (case.record != Digest::ZERO && !rows.is_empty()).then_some(case)
+        })
     })
 }
