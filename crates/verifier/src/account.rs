@@ -236,8 +236,12 @@ fn deliverable_facts(deliverable: &Deliverable, chain: &[ChainRecord<'_>]) -> Ve
 
 /// A consensus call: its beginning, its deadline and its end.
 fn describe_call(opened: &ChainRecord<'_>, latest: Option<&Call>, chain: &[ChainRecord<'_>]) -> String {
-    let closes = latest.map_or_else(|| opened.text("closes").to_owned(), |call| call.closes.to_string());
     let number = opened.number();
+    // The state knows the latest call alone.
+    let moves = ["call.extend", "call.resume"];
+    let moved = chain.iter().rfind(|record| moves.contains(&record.record_type()) && record.text("call") == number);
+    let closes =
+        latest.map_or_else(|| moved.unwrap_or(opened).text("closes").to_owned(), |call| call.closes.to_string());
     let ends = ["call.close", "call.void"];
     let end = chain.iter().find(|record| ends.contains(&record.record_type()) && record.text("call") == number);
     let end = end.map_or_default(|record| format!(", {} at {}", record.record_type(), record.time()));
@@ -254,8 +258,9 @@ fn files_of(manifest: &str, chain: &[ChainRecord<'_>]) -> Vec<Document> {
     found.map_or_default(|edition| edition.documents)
 }
 
+/// By whom and when an objection was last ended so: it is open again once the text that it was against is back.
 fn ended(chain: &[ChainRecord<'_>], record_type: &str, objection: &str) -> String {
     let mut records = chain.iter().filter(|record| record.record_type() == record_type);
-    let end = records.find(|record| record.text("objection") == objection);
+    let end = records.rfind(|record| record.text("objection") == objection);
     end.map_or_default(|record| format!(" by {} at {}", record.signers(), record.time()))
 }

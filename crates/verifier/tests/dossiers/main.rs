@@ -7,6 +7,7 @@ mod case;
 mod forgeries;
 mod shell;
 mod story;
+mod tables;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
