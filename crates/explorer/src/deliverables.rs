@@ -49,13 +49,24 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         .render()?)
 }
 
-/// The objections that nobody may overlook, in words: those that are open, and for ever those that were overruled.
+/// What nobody may overlook, in words: objections and challenges that are open, and for ever what was overruled.
 pub(crate) fn remark(deliverable: &Deliverable) -> Option<String> {
-    let told = |is_so: fn(&ObjectionLine) -> bool, word: &str| {
-        let count = deliverable.objections.iter().filter(|objection| is_so(objection)).count();
+    let told = |count: usize, noun: &str, word: &str| {
         let ending = if count == 1 { "" } else { "s" };
-        (count > 0).then(|| format!("{count} objection{ending} {word}"))
+        (count > 0).then(|| format!("{count} {noun}{ending} {word}"))
     };
-    let remarks = [told(objection::is_open, "open"), told(objection::is_overruled, "overruled")];
+    let objections = |is_so: fn(&ObjectionLine) -> bool| deliverable.objections.iter().filter(|it| is_so(it)).count();
+    let remarks = [
+        told(objections(objection::is_open), "objection", "open"),
+        told(objections(objection::is_overruled), "objection", "overruled"),
+        told(open_challenges(deliverable).len(), "challenge", "open"),
+    ];
     Some(remarks.into_iter().flatten().collect::<Vec<_>>().join(", ")).filter(|remarks| !remarks.is_empty())
+}
+
+/// The numbers of the challenges that await an answer, of the agreement that stands.
+pub(crate) fn open_challenges(deliverable: &Deliverable) -> Vec<&str> {
+    let call = deliverable.approval.and(deliverable.call.as_ref()).map(|call| &call.id);
+    let open = deliverable.challenges.iter().filter(|it| it.result.is_none() && Some(&it.call) == call);
+    open.map(|it| it.id.as_str()).collect()
 }

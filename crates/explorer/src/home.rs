@@ -68,7 +68,13 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
     let home = Home {
         layout: request.layout("Overview"),
         summary: summary(request, &group)?,
-        figures: figures.map(|(number, noun, page)| Figure { number, noun, page }).into(),
+        figures: figures
+            .map(|(number, noun, page)| Figure {
+                number,
+                noun: if number == 1 { noun.trim_suffix('s') } else { noun },
+                page,
+            })
+            .into(),
         pending: pending::all(&work, &request.paths, request.node.head.time),
         dates,
         latest,

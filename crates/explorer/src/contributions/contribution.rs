@@ -3,7 +3,7 @@
 use askama::Template;
 use plenary_rpc::answer::{Contribution, Page, RecordLine};
 
-use crate::page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, offer};
+use crate::page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, Version, filters, offer};
 
 #[derive(Template)]
 #[template(path = "contribution.html")]
@@ -17,12 +17,25 @@ struct ContributionPage {
     next: Option<String>,
 }
 
+impl ContributionPage {
+    /// What the author says of a text that the secretariat has entered for them.
+    fn confirmation(&self) -> Option<&'static str> {
+        match self.contribution.word.as_str() {
+            "secretariat" => Some("the author has not confirmed it"),
+            "confirmed" => Some("the author has confirmed it"),
+            "disputed" => Some("the author disputes it"),
+            _ => None,
+        }
+    }
+}
+
 /// The page of a contribution.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let contribution: Contribution = request.noun_or_records("contribution", id)?;
     let timeline: Page<RecordLine> = request.part("contribution_listRevisions", request.of_id(id))?;
     let first: Page<RecordLine> = request.ask("contribution_listRevisions", &request.of_id(id))?;
-    let versions = versions(&first.items, request)?;
+    let records = first.items.iter().filter_map(|line| request.record(line.id).transpose());
+    let versions = Version::all(&contribution.id, &records.collect::<Result<Vec<_>, _>>()?, request)?;
     let findings = first.items.into_iter().next().map_or_default(|line| line.findings);
     let page = ContributionPage {
         layout: request.layout(id).offering(offer::of_contribution(request, &contribution)),
@@ -34,27 +47,4 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         contribution,
     };
     Ok(page.render()?)
-}
-
-/// Every text that the records about a contribution brought, the newest first.
-fn versions(timeline: &[RecordLine], request: &PageRequest<'_>) -> Result<Vec<Version>, PageError> {
-    let mut revision: u32 = 0;
-    let mut versions = Vec::new();
-    for line in timeline {
-        let title = match line.record_type.as_str() {
-            "contribution.submit" | "contribution.revise" => {
-                revision = revision.saturating_add(1);
-                format!("Revision {revision}")
-            }
-            "contribution.addendum" | "contribution.corrigendum" => {
-                format::title(line.record_type.trim_start_matches("contribution."))
-            }
-            _ => continue,
-        };
-        if let Some(record) = request.record(line.id)? {
-            versions.push(Version::of(title, &record, request)?);
-        }
-    }
-    versions.reverse();
-    Ok(versions)
 }

@@ -4,7 +4,12 @@ use askama::Template;
 use plenary_rpc::answer::{Block, Checkpoint, Deliverable, Record};
 
 use crate::{
-    deliverables::{deliverable, lifecycle::Lifecycle, objection, qr_code::QrCode},
+    deliverables::{
+        self, deliverable,
+        lifecycle::{Lifecycle, text},
+        objection,
+        qr_code::QrCode,
+    },
     page::{Layout, PageError, PageRequest, Version, filters, request::params},
 };
 
@@ -28,7 +33,10 @@ struct VerificationLink {
 struct Agreement {
     summary: String,
     objections: String,
+    challenges: String,
     version: Option<Version>,
+    /// What has taken its place, by a correction or a redaction.
+    current: Option<Version>,
     record: Record,
     block: Block,
     checkpoint: Option<Checkpoint>,
@@ -57,12 +65,19 @@ fn agreement(request: &PageRequest<'_>, lifecycle: &Lifecycle) -> Result<Option<
     let Some((record, summary)) = record.zip(deliverable::agreed(&lifecycle.deliverable)) else {
         return Ok(None);
     };
-    let versions = lifecycle.versions(request)?;
+    let mut versions = lifecycle.versions(request)?;
+    // A correction may bring the same files back, so the time counts too.
+    let is_agreed = |it: &Version| {
+        it.time <= record.line.time && it.manifest.is_some_and(|it| it.to_string() == text(&record, "manifest"))
+    };
+    let place = versions.iter().position(is_agreed);
+    let version = place.map(|place| versions.remove(place));
     Ok(Some(Agreement {
         summary,
         objections: objections(lifecycle),
-        // The text that was agreed to is the last one before the determination.
-        version: versions.into_iter().find(|version| version.time <= record.line.time),
+        challenges: deliverables::open_challenges(&lifecycle.deliverable).join(", "),
+        version,
+        current: versions.into_iter().next().filter(|_| place != Some(0)),
         block: request.ask("ledger_getBlock", &params([("height", record.line.height.0.into())]))?,
         checkpoint: request.ask("ledger_getCheckpoint", &params([])).ok(),
         record,

@@ -64,12 +64,19 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         is_truncated: lifecycle.is_truncated,
         positions,
         objections,
-        versions: lifecycle.versions(request)?,
+        versions: published(&lifecycle, request)?.into_iter().chain(lifecycle.versions(request)?).collect(),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         deliverable: lifecycle.deliverable,
     };
     Ok(page.render()?)
+}
+
+/// The files in which the text that is agreed now was last published.
+fn published(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Option<Version>, PageError> {
+    let record =
+        lifecycle.after_determination("deliverable.publish").filter(|_| lifecycle.deliverable.approval.is_some());
+    record.map(|record| Version::of("Published".to_owned(), record, request)).transpose()
 }
 
 /// The present editors of its text.
@@ -110,7 +117,11 @@ fn summary(lifecycle: &Lifecycle) -> String {
     match deliverable.standing.as_str() {
         "adopted" => "The group plans it. There is no text yet.".to_owned(),
         "drafting" => "Its text is a draft. The chair opens a call once a version is stable.".to_owned(),
-        "stable" => "Its text is stable, so that the chair can open a call on it.".to_owned(),
+        "stable" => {
+            let undone = |call| format!("What was determined in call {call} stands no more. ");
+            deliverable.reopens.as_ref().map_or_default(undone)
+                + "Its text is stable, so that the chair can open a call on it."
+        }
         "called" => asked(deliverable),
         "discontinued" => "The group has ended this work item.".to_owned(),
         _ => [agreed(deliverable), sent(lifecycle), outcome(lifecycle)]
@@ -143,24 +154,22 @@ pub(crate) fn agreed(deliverable: &Deliverable) -> Option<String> {
 }
 
 fn sent(lifecycle: &Lifecycle) -> Option<String> {
-    let record = lifecycle.of_type("transmit").next_back()?;
-    lifecycle.deliverable.transmission?;
+    let record = lifecycle.after_determination("transmit")?;
     let (day, to) = (format::day(&record.line.at.to_string()), text(record, "parent_meeting"));
     Some(format!("It was sent to {to} on {day}."))
 }
 
 fn outcome(lifecycle: &Lifecycle) -> Option<String> {
-    let record = lifecycle.of_type("parent.dispose").next_back()?;
+    let record = lifecycle.after_determination("parent.dispose")?;
     let day = format::day(&record.line.at.to_string());
     let did = match text(record, "outcome") {
-        "transferred" => "passed it on",
-        "returned" => "returned it",
-        "noted" => "noted it",
-        _ => "received it",
+        "transferred" => format!("passed it on{}", named(record, "destination", " to ")),
+        "returned" => "returned it".to_owned(),
+        "noted" => "noted it".to_owned(),
+        _ => "received it".to_owned(),
     };
-    let to = named(record, "destination", " to ");
     let became = named(record, "became", "; it became ");
-    Some(format!("The parent group {did}{to} on {day}{became}."))
+    Some(format!("The parent group {did} on {day}{became}."))
 }
 
 fn named(record: &Record, name: &str, words: &str) -> String {

@@ -19,7 +19,7 @@ const END: usize = limits::ITEMS_MAX / 2;
 /// The steps, and the statuses that belong to each.
 pub(crate) const STEPS: [(&str, &[&str]); 5] = [
     ("Planned", &["adopted"]),
-    ("Drafting", &["drafting", "stable"]),
+    ("Drafting", &["drafting", "stable", "returned"]),
     ("In a call", &["called"]),
     ("Agreed", &["approved"]),
     ("Transmitted", &["transmitted", "disposed"]),
@@ -91,8 +91,15 @@ impl Lifecycle {
         Ok(Self { deliverable, records, is_truncated: begun < goes_on, transitions })
     }
 
-    /// The time since which it has its status; none if its records do not tell.
+    /// The time since which it has its status, or its call has; none if its records do not tell.
     pub(crate) fn since(&self) -> Option<Time> {
+        if let Some(call) = self.deliverable.call.as_ref().filter(|_| self.deliverable.standing == "called") {
+            match call.standing.as_str() {
+                "closed" => return self.of_type("call.close").next_back().map(|record| record.line.time),
+                "suspended" => return call.suspended,
+                _ => {}
+            }
+        }
         let last = self.transitions.last().filter(|transition| transition.standing == self.deliverable.standing);
         last.map(|transition| transition.begun.time)
     }
@@ -135,11 +142,13 @@ impl Lifecycle {
 
     /// Every version of its text, the newest first.
     pub(crate) fn versions(&self, request: &PageRequest<'_>) -> Result<Vec<Version>, PageError> {
-        let version = |record: &Record| {
-            let number = record.body.get("version").map_or_default(Value::to_string);
-            Version::of(format!("Version {number}"), record, request)
-        };
-        self.of_type("baseline.publish").rev().map(version).collect()
+        Version::all(&self.deliverable.id, &self.records, request)
+    }
+
+    /// The last record of a type, unless the group has determined on the text since.
+    pub(crate) fn after_determination(&self, record_type: &str) -> Option<&Record> {
+        let mut later = self.records.iter().rev().take_while(|record| record.line.record_type != "determine");
+        later.find(|record| record.line.record_type == record_type)
     }
 }
 

@@ -83,7 +83,11 @@ fn read(line: &ObjectionLine, lifecycle: &Lifecycle, request: &PageRequest<'_>) 
     let clause = raised.map(|record| text(record, "clause")).filter(|clause| !clause.is_empty());
     let issue = format::plain(&line.issue);
     let (ending, tone) = ending(line);
-    let ended = if line.standing == "withdrawn" { withdrawn } else { disposed };
+    let ended = match line.standing.as_str() {
+        "withdrawn" => withdrawn,
+        // What a change had resolved is open again once the old text is back.
+        _ => disposed.filter(|_| !is_open(line)),
+    };
     Objection {
         id: line.id.clone(),
         by: Speaker::of(&line.by, request),

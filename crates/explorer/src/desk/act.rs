@@ -111,15 +111,12 @@ fn zone(request: &PageRequest<'_>, act: RecordType, typed: &Typed) -> String {
 /// The exchange about an objection, or else the text in question.
 fn beside(request: &PageRequest<'_>, typed: &Typed) -> Option<Vec<Version>> {
     let lifecycle = Lifecycle::read(request, completion::deliverable(typed)?).ok()?;
-    let records: Vec<_> = match typed.get("objection") {
-        Some(id) => lifecycle
-            .records
-            .iter()
-            .filter(|it| it.line.number.as_deref() == Some(id) || text(it, "objection") == id)
-            .collect(),
-        None => lifecycle.of_type("baseline.publish").next_back().into_iter().collect(),
+    let Some(id) = typed.get("objection") else {
+        return Some(lifecycle.versions(request).ok()?.into_iter().take(1).collect());
     };
-    records.into_iter().map(|record| Version::by_source(record, request).ok()).collect()
+    let records =
+        lifecycle.records.iter().filter(|it| it.line.number.as_deref() == Some(id) || text(it, "objection") == id);
+    records.map(|record| Version::by_source(record, request).ok()).collect()
 }
 
 /// The record with the first list of signers that the rules take, and what opens its commitments.

@@ -152,6 +152,9 @@ impl<'a> Tasks<'a> {
     }
 
     fn work(&mut self, work: &Work) -> Result<(), PageError> {
+        if work.is_closed {
+            return Ok(());
+        }
         let (offices, paths) = (&self.request.offices, &self.request.paths);
         work.meetings.iter().filter(|it| it.closed.is_none() && it.cancelled.is_none()).for_each(|it| self.meeting(it));
         work.deliverables.iter().try_for_each(|it| self.deliverable(it))?;

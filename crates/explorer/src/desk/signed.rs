@@ -33,10 +33,10 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
             first.line.index.0 < it.line.index.0
                 && first.line.number != it.line.number
                 && (&first.line.record_type, &first.body) == (&it.line.record_type, &it.body)
-                && !offer::is_void(request, first)
+                && !request.is_void(&first.line)
         };
         let is_twice = own.iter().any(repeats);
-        let mark = if offer::is_void(request, it) { Some("void") } else { is_twice.then_some("sent twice") };
+        let mark = if request.is_void(&it.line) { Some("void") } else { is_twice.then_some("sent twice") };
         (
             RecordRow::of(it.line.clone(), &request.paths, group),
             mark,

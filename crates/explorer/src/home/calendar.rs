@@ -1,5 +1,8 @@
 //! The upcoming dates of the group.
 
+use plenary_core::Date;
+use plenary_rpc::answer::DeadlineLine;
+
 use crate::{
     home::work::Work,
     page::{Link, Paths},
@@ -21,6 +24,9 @@ pub(crate) struct UpcomingDate {
 /// The dates from `today` on, the next one first.
 pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingDate> {
     let mut dates = Vec::new();
+    if work.is_closed {
+        return dates;
+    }
     let mut add = |date: &str, summary, label: String, path: String| {
         let clock = date.get(11..19).map(str::to_owned);
         let date = date.get(..10).unwrap_or(date).to_owned();
@@ -28,9 +34,9 @@ pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingD
     };
     for meeting in work.meetings.iter().filter(|meeting| meeting.cancelled.is_none()) {
         let (label, path) = (format!("meeting {}", meeting.id), paths.to("meetings", &meeting.id));
-        add(&meeting.contributions.date, "Contributions are due for", label.clone(), path.clone());
+        add(&last_day(&meeting.contributions), "Contributions are due for", label.clone(), path.clone());
         if let Some(registration) = &meeting.registration {
-            add(&registration.date, "Registration ends for", label.clone(), path.clone());
+            add(&last_day(registration), "Registration ends for", label.clone(), path.clone());
         }
         add(&meeting.starts, "Beginning of", label, path);
     }
@@ -41,12 +47,11 @@ pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingD
         }
     }
     for action in work.actions.iter().filter(|action| action.outcome.is_none()) {
-        add(&action.due, "Action is due:", action.title.clone(), paths.page("meetings"));
+        add(&action.due, "Action is due:", action.title.clone(), paths.to("actions", &action.id));
     }
     for liaison in work.liaisons.iter().filter(|liaison| liaison.standing == "open") {
         if let Some(date) = &liaison.reply_by {
-            let subject = format!("{}/liaison/{}", liaison.group, liaison.id);
-            add(date, "A reply is asked for to", liaison.id.clone(), paths.with("records", "subject", subject));
+            add(date, "A reply is asked for to", liaison.id.clone(), paths.to("liaisons", &liaison.id));
         }
     }
     if let Some(lifetime) = work.group.lifetime.as_ref().filter(|_| work.group.conclusion.is_none()) {
@@ -56,4 +61,10 @@ pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingD
     dates.retain(|coming| today <= coming.date.as_str());
     dates.sort();
     dates
+}
+
+/// The last day that is in time: what is due before a day is late on it.
+fn last_day(deadline: &DeadlineLine) -> String {
+    let before = Date::parse(&deadline.date).filter(|_| deadline.words == "before").and_then(|date| date.minus_days(1));
+    before.map_or_else(|| deadline.date.clone(), |date| date.to_string())
 }

@@ -26,6 +26,9 @@ pub(crate) struct Pending {
 
 /// All that is pending in the group at the time of the latest block, `now`.
 pub(crate) fn all(work: &Work, paths: &Paths, now: Time) -> Vec<Pending> {
+    if work.is_closed {
+        return Vec::new();
+    }
     let today = now.to_string();
     let mut pending: Vec<Pending> = Vec::new();
     for deliverable in &work.deliverables {
@@ -150,10 +153,9 @@ fn of_meeting(meeting: &Meeting, paths: &Paths) -> Option<Pending> {
 
 fn of_action(action: &Action, paths: &Paths, today: &str) -> Option<Pending> {
     let is_due = action.outcome.is_none() && action.due.as_str() < today.get(..10).unwrap_or(today);
-    let path = action.meeting.as_ref().map_or_else(|| paths.page("meetings"), |meeting| paths.to("meetings", meeting));
     let who = action.role.as_ref().map(|role| format!("the {}", format::plain(role)));
     is_due.then(|| Pending {
-        what: Link { label: action.id.clone(), path },
+        what: Link { label: action.id.clone(), path: paths.to("actions", &action.id) },
         summary: format!("{}: was due on {}", action.title, format::day(&action.due)),
         who: who.unwrap_or_else(|| "a participant".into()),
         act: (RecordType::ACTION_CLOSE, format!("action={}", action.id)),

@@ -14,6 +14,8 @@ use crate::{
 pub(crate) struct Work {
     /// The group.
     pub(crate) group: Group,
+    /// Whether the parent group has closed it, so that nothing more can be done (R99).
+    pub(crate) is_closed: bool,
     /// Its meetings.
     pub(crate) meetings: Vec<Meeting>,
     /// Its contributions that came late, and those that the visitor may have to do with.
@@ -41,6 +43,7 @@ impl Work {
         let liaisons = request.all()?;
         Ok(Self {
             group: group.clone(),
+            is_closed: group.closure.is_some() && group.closes.is_none_or(|closes| closes <= request.node.head.time),
             is_truncated: meetings.is_truncated
                 || all.is_truncated
                 || is_cut

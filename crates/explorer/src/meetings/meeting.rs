@@ -38,7 +38,7 @@ struct Present {
 
 /// The page of a meeting.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
-    let meeting: Meeting = request.noun(id)?;
+    let meeting: Meeting = request.noun_or_records("meeting", id)?;
     let subject = format!("{}/meeting/{id}", meeting.group);
     let timeline: Page<RecordLine> =
         request.part("ledger_listRecords", params([("subject", subject.as_str().into())]))?;

@@ -67,11 +67,15 @@ impl Schedule {
     pub(crate) fn of(meeting: &Meeting, set: &[DueDate], today: &str) -> Option<Self> {
         let today = Date::parse(today.get(..10)?)?;
         let (starts, ends) = (Date::parse(&meeting.starts)?, Date::parse(&meeting.ends)?);
+        let stands = |date, is_past: bool| match meeting.cancelled {
+            Some(_) if !is_past => "cancelled".to_owned(),
+            _ => stands(date, is_past, today),
+        };
         let own = |date, summary| Due {
             date,
             summary,
             source: NOTICE.to_owned(),
-            stands: stands(date, date < today, today),
+            stands: stands(date, date < today),
             distance: distance(starts, date),
         };
         let find = |what: &str, by: &str| set.iter().find(|due| due.what == what && due.set_by == by);
@@ -88,7 +92,7 @@ impl Schedule {
         for (what, summary) in [("contributions", "Contributions are due"), ("registration", "Registration ends")] {
             let Some(notice) = find(what, "notice") else { continue };
             let date = Date::parse(&notice.date)?;
-            let mut due = Due { stands: stands(date, notice.is_past, today), ..own(date, summary) };
+            let mut due = Due { stands: stands(date, notice.is_past), ..own(date, summary) };
             // A notice may ask for more than the terms do, and contradicts them only where it asks for less.
             match find(what, "terms").map(|terms| Some((terms, Date::parse(&terms.date)?))) {
                 Some(Some((terms, by_terms))) if by_terms < date => {

@@ -17,7 +17,8 @@ use crate::{
 struct OrganizationPage {
     layout: Layout,
     organization: Organization,
-    related: Vec<Link>,
+    /// Each with whether it is on record, which it need not be.
+    related: Vec<(Link, bool)>,
     people: Vec<Link>,
     may_have_more: bool,
     validators: Vec<String>,
@@ -42,7 +43,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let own = validators.validators.into_iter().filter(|validator| validator.organization == id);
     let page = OrganizationPage {
         layout: request.layout(&names.of(id)),
-        related: names.links(&organization.related, &request.paths),
+        related: organization.related.iter().map(|id| (names.link(id, &request.paths), names.has(id))).collect(),
         people: people.by_ref().take(limits::PEOPLE_SHOWN).map(person).collect(),
         may_have_more: everybody.is_truncated || people.next().is_some(),
         validators: own.map(|validator| validator.name).collect(),

@@ -74,3 +74,10 @@ pub(crate) fn counted(value: impl Display, _: &dyn Values, noun: &str) -> Result
     let ending = if number == "1" { "" } else { "s" };
     Ok(format!("{number} {noun}{ending}"))
 }
+
+/// `once`, `2 times`.
+#[filter_fn]
+pub(crate) fn times(value: impl Display, _: &dyn Values) -> Result<String> {
+    let number = value.to_string();
+    Ok(if number == "1" { "once".to_owned() } else { format!("{number} times") })
+}

@@ -121,7 +121,7 @@ pub(crate) fn tone(word: &str) -> &'static str {
         "met" | "on-time" | "admitted" | "accepted" | "approved" | "transmitted" | "disposed" | "agreed"
         | "adopted" | "done" | "connected" | "this node" | "in office" | "holds" => "good",
         "waived" | "not applied" | "late" | "held" | "called" | "open" | "raised" | "suspended" | "returned"
-        | "proposed" | "sent twice" => "care",
+        | "proposed" | "sent twice" | "corrected" | "void" | "taken back" => "care",
         "broken" | "unreachable" | "refused" | "upheld" | "disputed" | "fails" => "bad",
         _ => "quiet",
     }

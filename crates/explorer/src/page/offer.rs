@@ -2,11 +2,11 @@
 
 use plenary_procedure::{
     record::{Capacity, RecordType as Act},
-    state::{Mode, Registration, Voided},
+    state::{Mode, Registration},
 };
 use plenary_rpc::answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine, Record};
 
-use crate::page::{Link, PageRequest};
+use crate::page::{Link, PageRequest, sequel};
 
 /// The acts whose conditions hold.
 pub(crate) fn when(request: &PageRequest<'_>, query: &str, acts: &[(bool, Act)]) -> Vec<Link> {
@@ -118,17 +118,14 @@ pub(crate) fn of_deliverable(request: &PageRequest<'_>, it: &Deliverable) -> Vec
 pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str) -> Vec<Link> {
     let (line, field) = (&record.line, |name: &str| record.body.get(name)?.as_str());
     let is_own = line.signers.first().is_some_and(|first| request.offices.is(&first.who));
-    let (is_voidable, part) = match line.record_type.as_str() {
-        "meeting.register" => (true, field("participant").or_else(|| request.offices.who())),
-        "meeting.announce" => (true, field("meeting")),
-        "group.establish" => (false, Some("group")),
-        word => (
-            ["contribution.submit", "decision.record", "circular.publish"].contains(&word),
-            line.number.as_deref().or_else(|| field("number")).or_else(|| field("id")),
-        ),
+    let part = match line.record_type.as_str() {
+        "meeting.register" => field("participant").or_else(|| request.offices.who()),
+        "meeting.announce" => field("meeting"),
+        "group.establish" => Some("group"),
+        _ => line.number.as_deref().or_else(|| field("number")).or_else(|| field("id")),
     };
     let begun = line.subjects.iter().find(|subject| subject.rsplit('/').next() == part);
-    let Some(subject) = begun.or_else(|| line.subjects.first()).filter(|_| !is_void(request, record)) else {
+    let Some(subject) = begun.or_else(|| line.subjects.first()).filter(|_| !request.is_void(line)) else {
         return Vec::new();
     };
     let pairs = [
@@ -141,7 +138,7 @@ pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str
     let acts = [
         (begun.is_some() && field("title").is_some(), Act::TITLE_CORRECT),
         (is_own, Act::RECORD_CORRECT),
-        (is_own && is_voidable, Act::RECORD_VOID),
+        (is_own && sequel::is_voidable(&line.record_type), Act::RECORD_VOID),
     ];
     let mut links = when(request, &form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish(), &acts);
     let reads_lists =
@@ -149,10 +146,4 @@ pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str
     let list = record.body.get("list").and_then(|list| list.get("digest")?.as_str()).filter(|_| reads_lists);
     links.extend(list.map(|digest| request.link("Show the list", &format!("lists/recorded/{digest}"))));
     links
-}
-
-/// Whether a record was voided.
-pub(crate) fn is_void(request: &PageRequest<'_>, record: &Record) -> bool {
-    let voided = |subject: &String| request.reader.state::<Voided>(subject).ok().flatten();
-    record.line.subjects.iter().filter_map(voided).any(|it| it.record.0 == record.line.id.0)
 }

@@ -29,6 +29,8 @@ pub(crate) struct RecordRow {
     pub(crate) is_about_more: bool,
     /// The rules that it does not meet.
     pub(crate) remarks: Vec<Remark>,
+    /// Whether it was voided; only `PageRequest::rows` looks.
+    pub(crate) is_void: bool,
     /// The record.
     pub(crate) id: Hash,
 }
@@ -72,6 +74,7 @@ impl RecordRow {
             about,
             is_about_more,
             remarks: remarks.collect(),
+            is_void: false,
             id: line.id,
         }
     }

@@ -6,7 +6,7 @@ use plenary_core::{Digest, Height, Moment, Name};
 use plenary_input::timezone;
 use plenary_procedure::{
     record::{Capacity, RecordType},
-    state::{Noun, Organization},
+    state::{Noun, Organization, Ruleset},
 };
 use plenary_rpc::{
     answer::{Group, Named, NodeStatus, Page, Record, RecordLine},
@@ -20,7 +20,9 @@ use serde_json::{Value, value::RawValue};
 
 use crate::{
     limits,
-    page::{Address, Heading, Layout, Link, PageError, Paths, RecordRow, format, offices::Offices, wording},
+    page::{
+        Address, Form, Heading, Layout, Link, PageError, Paths, RecordRow, format, offices::Offices, sequel, wording,
+    },
     tally::Tally,
 };
 
@@ -89,6 +91,18 @@ pub(crate) fn params<const N: usize>(members: [(&str, Value); N]) -> Params {
     members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
+/// Where a page is shown of a group that has its terms and is not established yet; their record leads to such pages.
+fn unestablished(reader: Reader<'_>, address: &Address) -> Option<PageError> {
+    let (group, paths) = (address.group.as_ref()?, Paths::default().at(address.parameters.as_of));
+    let terms = format!("{group}/ruleset");
+    reader.state::<Ruleset>(&terms).ok()??;
+    match address.parts().as_slice() {
+        _ if address.form != Form::Page => None,
+        ["organisations", id] => Some(PageError::Moved(paths.to("organisations", id))),
+        _ => Some(PageError::Moved(paths.with("records", "subject", terms))),
+    }
+}
+
 impl<'a> PageRequest<'a> {
     /// Reads what every page shows.
     pub(crate) fn begin(reader: Reader<'a>, address: &'a Address, tally: &'a Mutex<Tally>) -> Result<Self, PageError> {
@@ -107,7 +121,7 @@ impl<'a> PageRequest<'a> {
             {
                 None
             }
-            Err(fault) => return Err(fault.into()),
+            Err(fault) => return Err(unestablished(reader, address).unwrap_or_else(|| fault.into())),
         };
         let mut paths = address.paths();
         paths.usual = group.as_ref().map(|group| group.id.clone());
@@ -323,6 +337,12 @@ impl<'a> PageRequest<'a> {
     /// Records as lines of a list.
     pub(crate) fn rows(&self, lines: Vec<RecordLine>) -> Vec<RecordRow> {
         let own = self.group.as_ref().map(|group| group.id.as_str());
-        lines.into_iter().map(|line| RecordRow::of(line, &self.paths, own)).collect()
+        let row = |line| RecordRow { is_void: self.is_void(&line), ..RecordRow::of(line, &self.paths, own) };
+        lines.into_iter().map(row).collect()
+    }
+
+    /// Whether a record was voided.
+    pub(crate) fn is_void(&self, line: &RecordLine) -> bool {
+        sequel::voiding(line, self.reader).is_ok_and(|by| by.is_some())
     }
 }

@@ -6,8 +6,12 @@ use plenary_rpc::answer::{Receipt, Record};
 use serde_json::Value;
 
 use crate::page::{
-    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, finding::written, format, link, offer,
-    record_row::summary, request::params,
+    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters,
+    finding::written,
+    format, link, offer,
+    record_row::summary,
+    request::params,
+    sequel::{self, Sequel},
 };
 
 #[derive(Template)]
@@ -17,6 +21,7 @@ struct RecordPage {
     summary: String,
     record: Record,
     signers: Vec<Link>,
+    sequels: Vec<Sequel>,
     subjects: Vec<Link>,
     body: Vec<(String, String)>,
     documents: Vec<File>,
@@ -46,11 +51,16 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let own = request.group.as_ref().map(|group| group.id.as_str());
     let summary = summary(&record.line.record_type);
     let RecordRow { signers, .. } = RecordRow::of(record.line.clone(), &request.paths, own);
+    let mut subjects: Vec<Link> =
+        record.line.subjects.iter().map(|subject| link::to_subject(subject, &request.paths, own)).collect();
+    // Several chains may have the same page.
+    subjects.dedup();
     let page = RecordPage {
         layout: request.layout(&format::title(&summary)).offering(offer::of_record(request, &record, "mistake")),
         summary,
         signers,
-        subjects: record.line.subjects.iter().map(|subject| link::to_subject(subject, &request.paths, own)).collect(),
+        sequels: sequel::of(&record.line, request.reader)?,
+        subjects,
         body: record.body.iter().map(|(name, value)| (format::title(name), written(value))).collect(),
         documents: document::named(&record.body).iter().map(|it| File::of(it, request)).collect::<Result<_, _>>()?,
         findings: record.line.findings.iter().cloned().map(Finding::from).collect(),

@@ -7,6 +7,8 @@
 mod agreement;
 mod hostile;
 mod large;
+mod tables;
+mod unusual;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

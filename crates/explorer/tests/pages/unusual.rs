@@ -1,0 +1,249 @@
+//! What the pages say where things did not go the usual way; each ledger is made by rows as in `tests/rules`.
+
+use plenary_core::hash::Digest;
+use plenary_tests::{markup::Markup, tables::cases::Case};
+
+use crate::{get, open};
+
+/// The page at an address; `/records/TYPE` is that of the last record of a type.
+async fn page(case: &Case, path: &str) -> Markup {
+    let named = path.strip_prefix("/records/").map(|record_type| format!("/records/{}", case.last[record_type]));
+    let reply = get(&open(&case.node), named.as_deref().unwrap_or(path)).await;
+    assert_eq!(reply.status, 200, "{path} in {}", case.name);
+    Markup::read(&reply.body)
+}
+
+/// Holds a page to words that it says, in this order, and to words after `not `, which it does not.
+async fn says(case: &Case, path: &str, words: &[&str]) {
+    let text = page(case, path).await.text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let mut rest = text.as_str();
+    for words in words {
+        match words.strip_prefix("not ") {
+            Some(absent) => assert!(!text.contains(absent), "{path} says {absent:?}: {text}"),
+            None => rest = rest.split_once(words).unwrap_or_else(|| panic!("{path} lacks {words:?}: {text}")).1,
+        }
+    }
+}
+
+/// The fingerprint of the file that rows call so.
+fn file(name: &str) -> String {
+    Digest::of(name.as_bytes()).to_hex()
+}
+
+/// Its first digits, as a certificate prints them.
+fn printed(name: &str) -> String {
+    file(name)[..8].to_owned()
+}
+
+#[tokio::test]
+async fn a_deadline_before_a_day_ends_on_the_day_before() {
+    let case = Case::after(
+        "use founding
+        2017-06-07 meeting.announce tsb contributions=\"before 2017-10-06\" registration=\"before 2017-10-11\"",
+    );
+    says(&case, "/", &["1 meeting ", "5 Oct 2017 Contributions are due", "10 Oct 2017 Registration ends"]).await;
+}
+
+#[tokio::test]
+async fn nothing_is_due_for_a_cancelled_meeting() {
+    let case = Case::after("use founding\n2017-06-07 meeting.announce tsb\n2017-10-01 meeting.cancel chair+tsb");
+    says(&case, "/meetings/1", &["Contributions are due", "Cancelled", "not In 4 days", "not In 16 days"]).await;
+}
+
+#[tokio::test]
+async fn nothing_waits_in_a_closed_group() {
+    let closed = "use challenges\n2018-03-04 action.open chair -meeting due=2021-01-01\n2020-02-15 group.close tsag";
+    says(&Case::after(closed), "/", &["Waits for", "Action is due"]).await;
+    let case = Case::after(&format!("{closed}\n2020-03-01 key.revoke anna"));
+    says(&case, "/", &["The parent group closed it", "Nothing waits for anybody", "No date lies ahead"]).await;
+}
+
+#[tokio::test]
+async fn what_is_due_leads_to_its_own_page() {
+    let case = Case::after(
+        "use calls
+        2018-01-11 action.open chair -meeting due=2018-01-12
+        2018-01-11 action.open chair -meeting due=2018-03-01
+        2018-01-13 liaison.record tsb sent=2018-01-12 received=2018-01-13T09:00:00Z
+        10 times 2018-01-13 participant.enroll tsb pid=who:p% key=key:p%",
+    );
+    let links = page(&case, "/").await.links;
+    for (link, times) in [("/actions/DLT-A001", 1), ("/actions/DLT-A002", 1), ("/liaisons/DLT-LS-I-001", 2)] {
+        assert_eq!(links.iter().filter(|it| *it == link).count(), times, "{link}: {links:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_correction_stands_beside_what_it_corrects() {
+    let case = Case::after(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        2017-06-20 record.correct tsb record=id:meeting.announce subject=fg-dlt/group field=starts.date new.date=2017-10-18",
+    );
+    says(&case, "/records/meeting.announce", &["Corrected starts.date should read 2017-10-18", "2017-10-17"]).await;
+    let correction = format!("/records/{}", case.record);
+    assert!(page(&case, "/records/meeting.announce").await.links.contains(&correction));
+    // The group's establishment stands in the same chain.
+    says(&case, "/records/group.establish", &["not Corrected"]).await;
+}
+
+#[tokio::test]
+async fn a_void_record_is_marked() {
+    let case = Case::after(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        2017-06-08 meeting.register anna
+        2017-06-09 record.void anna+tsb record=id:meeting.register subject=fg-dlt/meeting/1/registration/who:anna",
+    );
+    says(&case, "/records/meeting.register", &["Void It counts for nothing"]).await;
+    says(&case, "/records/meeting.announce", &["not Void"]).await;
+    says(&case, "/records", &["Registers", "Void", "Announces"]).await;
+}
+
+/// A registration may be made again, after which its subject is no longer void.
+#[tokio::test]
+async fn a_void_record_stays_marked() {
+    let case = Case::after(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        2017-06-08 meeting.register anna
+        2017-06-09 record.void anna+tsb record=id:meeting.register subject=fg-dlt/meeting/1/registration/who:anna
+        2017-06-10 meeting.register anna mode=remote",
+    );
+    says(&case, "/records/meeting.register", &["not Void"]).await;
+    says(&case, "/records", &["Registers", "Registers", "Void", "Announces"]).await;
+}
+
+#[tokio::test]
+async fn a_redaction_shows_the_text_that_stands_in() {
+    let redacted =
+        "use rescissions\n2017-09-02 contribution.revise anna\n2017-09-05 document.redact tsb+carla/privacy-officer";
+    let [first, second, stand_in] = ["contribution", "revision", "redacted"].map(file);
+    let files =
+        ["Revision 2", &second, "Revision 1, redacted", &stand_in, "Revision 1", &first, "Replaced by a redaction"];
+    says(&Case::after(redacted), "/contributions/DLT-I-001", &files).await;
+
+    let subject = "subject=fg-dlt/contribution/DLT-I-001";
+    let case =
+        Case::after(&format!("{redacted}\n2017-09-06 record.rescind tsag/parent record=id:document.redact {subject}"));
+    says(&case, "/contributions/DLT-I-001", &["not , redacted", "not Replaced by", &format!("not {stand_in}")]).await;
+    says(&case, "/records/document.redact", &["Taken back"]).await;
+}
+
+#[tokio::test]
+async fn a_contribution_has_its_own_files_alone() {
+    let case =
+        Case::after("use redactions\n2017-09-02 contribution.submit anna merges=list:DLT-I-001 documents=docs:both");
+    says(&case, "/contributions/DLT-I-001", &["Revision 1", "not Revision 2", &format!("not {}", file("both"))]).await;
+    says(&case, "/contributions/DLT-I-002", &["Revision 1", &file("both")]).await;
+}
+
+#[tokio::test]
+async fn a_late_contribution_has_no_revision_in_time() {
+    let case = Case::after("use redactions\n2017-10-12 contribution.submit ben");
+    says(&case, "/contributions/DLT-I-002", &["Late", "not revision 0"]).await;
+}
+
+#[tokio::test]
+async fn a_contribution_says_on_whose_word_it_stands() {
+    let entered = "use redactions\n2017-09-02 contribution.submit tsb author=who:ben received=2017-09-01T15:00:00Z";
+    for (then, words) in [
+        ("", "the author has not confirmed it"),
+        ("2017-09-03 contribution.confirm ben contribution=DLT-I-002", "the author has confirmed it"),
+        ("2017-09-03 contribution.dispute ben contribution=DLT-I-002", "the author disputes it"),
+    ] {
+        let case = Case::after(&format!("{entered}\n{then}"));
+        says(&case, "/contributions/DLT-I-002", &[words]).await;
+        says(&case, "/contributions/DLT-I-001", &["not Entered"]).await;
+    }
+}
+
+#[tokio::test]
+async fn an_agreed_text_is_shown_as_corrected_and_published() {
+    let case = Case::after(
+        "use challenges
+        2018-03-04 editorial.fix chair+tsb
+        2018-03-05 deliverable.publish tsb manifest=manifest:text-1-corrected",
+    );
+    let [agreed, corrected, published] = ["text-1", "text-1-corrected", "rendition"].map(file);
+    let difference = format!("not {}", file("difference"));
+    let files = ["Published", &published, "Version 1, corrected", &corrected, "Version 1", &agreed, &difference];
+    says(&case, "/deliverables/D1.1", &files).await;
+    let prints = ["corrected once", &printed("text-1"), "As it stands now", &printed("text-1-corrected")];
+    says(&case, "/deliverables/D1.1/certificate", &prints).await;
+}
+
+#[tokio::test]
+async fn a_certificate_has_the_text_that_stands_in_for_a_redacted_one() {
+    let case = Case::after(
+        "use publications
+        2018-03-02 role.appoint tsb role=privacy-officer who=who:carla
+        2018-03-02 document.redact tsb+carla/privacy-officer document=D1.1 before=manifest:text-1
+        2018-03-03 determine chair+tsb",
+    );
+    let prints = [&printed("text-1"), "As it stands now: version 1, redacted", &printed("redacted")];
+    says(&case, "/deliverables/D1.1/certificate", &prints).await;
+    says(&Case::after("use challenges"), "/deliverables/D1.1/certificate", &["not As it stands now"]).await;
+}
+
+#[tokio::test]
+async fn an_open_challenge_is_named_wherever_the_agreement_is() {
+    let challenged = "use challenges\n2018-03-04 determination.challenge anna";
+    let case = Case::after(challenged);
+    says(&case, "/deliverables/D1.1/certificate", &["This is challenged (D1.1-CH-1)"]).await;
+    says(&case, "/deliverables/D1.1", &["Agreed by the group, 1 challenge open"]).await;
+    says(&case, "/deliverables", &["1 challenge open"]).await;
+
+    let answered = format!("{challenged}\n2018-05-28 meeting.open chair meeting=2\n2018-05-28 challenge.answer chair");
+    says(&Case::after(&answered), "/deliverables/D1.1/certificate", &["not challenge"]).await;
+    let upheld = Case::after(&format!("{answered} result=upheld"));
+    says(&upheld, "/deliverables/D1.1", &["What was determined in call D1.1-C1 stands no more."]).await;
+}
+
+#[tokio::test]
+async fn a_returned_text_is_worked_on_and_agreed_anew() {
+    let returned = "use transmission\n2019-08-26 transmit chair+tsb\n2019-09-27 parent.dispose tsag outcome=returned";
+    let case = Case::after(returned);
+    says(&case, "/deliverables", &["Drafting", "D1.1", "returned by the parent group", "not No longer worked on"])
+        .await;
+    says(&case, "/deliverables/D1.1", &["The parent group returned it on 27 September 2019."]).await;
+
+    let agreed = format!(
+        "{returned}
+        2019-10-01 baseline.publish editor version=2 documents=docs:text-2
+        2019-10-01 call.open chair manifest=manifest:text-2 closes=2019-10-29T12:00:00Z
+        2019-10-02 ipr.call chair call=D1.1-C2
+        2019-10-30 call.close tsb call=D1.1-C2
+        2019-10-30 determine chair+tsb call=D1.1-C2 manifest=manifest:text-2"
+    );
+    says(&Case::after(&agreed), "/deliverables/D1.1", &["not It was sent", "not returned it"]).await;
+    let sent = Case::after(&format!("{agreed}\n2019-11-01 transmit chair+tsb parent_starts=2020-02-10"));
+    says(&sent, "/deliverables/D1.1", &["It was sent to TSAG, Geneva on 1 November 2019.", "not returned it"]).await;
+}
+
+#[tokio::test]
+async fn a_call_is_closed_or_suspended_since_its_own_record() {
+    says(&Case::after("use publications"), "/deliverables/D1.1", &["Call closed Since 2 March 2018"]).await;
+    let suspended = Case::after("use suspensions\n2018-02-10 call.suspend chair");
+    says(&suspended, "/deliverables/D1.1", &["Call suspended Since 10 February 2018"]).await;
+}
+
+#[tokio::test]
+async fn an_objection_that_is_open_again_has_not_ended() {
+    let case = Case::after(
+        "use suspensions
+        2018-02-02 objection.raise anna
+        2018-02-03 baseline.publish editor version=2 documents=docs:text-2
+        2018-02-04 objection.dispose chair disposition=resolved-by-change
+        2018-02-05 baseline.publish editor version=3",
+    );
+    says(&case, "/deliverables/D1.1", &["D1.1-OBJ-1", "Open", "not 4 February 2018, record"]).await;
+}
+
+#[tokio::test]
+async fn a_related_organisation_need_not_be_on_record() {
+    let case = Case::after("use founding\n2017-05-07 organization.register tsb id=ntt related=list:caict,org-1");
+    let markup = page(&case, "/organisations/ntt").await;
+    assert!(markup.links.contains(&"/organisations/caict".to_owned()), "{:?}", markup.links);
+    assert!(markup.text.contains("org-1") && !markup.links.contains(&"/organisations/org-1".to_owned()));
+}
