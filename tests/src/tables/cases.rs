@@ -7,6 +7,7 @@ use plenary_procedure::values::Edition;
 
 use super::{Block, blocks, names, read, rows};
 use crate::{
+    keys::secret,
     ledger::Validators,
     node::{Node, Profile},
 };
@@ -49,7 +50,13 @@ impl Case {
     pub fn after(rows: &str) -> Self {
         let block = Block { head: rows.to_owned(), expected: None };
         let activates = block.rows().iter().any(|row| row.contains(" rules.activate "));
-        let mut case = Self::found(if activates { Edition::One } else { Edition::Two }).branch(&block);
+        Self::found(if activates { Edition::One } else { Edition::Two }).then(rows)
+    }
+
+    /// Another ledger, with these rows besides.
+    pub fn then(&self, rows: &str) -> Self {
+        let block = Block { head: rows.to_owned(), expected: None };
+        let mut case = self.branch(&block);
         for row in block.rows() {
             assert!(case.play(&row), "{row} is refused");
         }
@@ -70,7 +77,7 @@ impl Case {
 
     /// Gives the node a row; says whether the rules took it.
     fn play(&mut self, row: &str) -> bool {
-        let (file, _) = rows::compose(row, &self.last, &|key, line| sign(&rows::secret(key), line, NAMESPACE).unwrap());
+        let (file, _) = rows::compose(row, &self.last, &|key, line| sign(&secret(key), line, NAMESPACE).unwrap());
         let (id, record_type) = (file.id(), file.record().record_type.clone());
         if !file.verify().is_ok_and(|record| self.node.append(&record).is_ok()) {
             return false;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use ed25519_dalek::SigningKey;
 use plenary_core::{
     block::Height,
     genesis::{Authority, Clock, Genesis, GenesisValidator},
@@ -21,7 +20,10 @@ use plenary_procedure::{
 use serde_json::Value;
 
 use super::{samples, validators};
-use crate::passkey::Authenticator;
+use crate::{
+    keys::{pid, secret},
+    passkey::Authenticator,
+};
 
 /// Signs a line with the key of a name.
 pub type Sign<'a> = &'a dyn Fn(&str, &[u8]) -> String;
@@ -269,18 +271,13 @@ fn expand(type_word: &str, body: &mut Value) {
     }
 }
 
-/// The key of somebody; `anna2` is another one than `anna`.
-pub fn secret(name: &str) -> SigningKey {
-    SigningKey::from_bytes(Digest::of(format!("key/{name}").as_bytes()).as_bytes())
-}
-
 /// The `who` of somebody: organisations by their id, people by a pid that hides the name.
 pub fn who(name: &str) -> String {
     let known = ["tsag", "tsb", "sg17", "caict", "swisscom", "itu", "univ", "one", "two", "three", "four"];
     if known.contains(&name) || name.starts_with("org-") {
         return name.to_owned();
     }
-    Digest::of(format!("pid/{name}").as_bytes()).to_hex()[..32].to_owned()
+    pid(name)
 }
 
 /// The role in which somebody usually signs.

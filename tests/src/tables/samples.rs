@@ -4,7 +4,8 @@ use plenary_core::{hash::Digest, signature::MemberKey};
 use plenary_procedure::values::{Edition, document::manifest};
 use serde_json::{Value, json};
 
-use super::rows::{document, secret, who};
+use super::rows::{document, who};
+use crate::keys::secret;
 
 /// The offsets of the places where the group met; `UTC+14:00` has that one all the year.
 pub(super) fn zone(name: &str) -> Value {

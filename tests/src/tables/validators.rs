@@ -17,11 +17,8 @@ use plenary_core::{
 use plenary_procedure::validators::preparation::KeyProofs;
 use serde_json::{Value, json};
 
-use super::rows::{ledger, place, secret};
-
-fn key_name(text: &str) -> KeyName {
-    KeyName::parse(text).unwrap()
-}
+use super::rows::{ledger, place};
+use crate::keys::{key_name, secret};
 
 fn origin() -> KeyName {
     key_name("ledger.example")

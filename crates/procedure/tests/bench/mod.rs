@@ -22,7 +22,10 @@ use plenary_procedure::{
     state::{Activations, Noun as _, SubjectState},
     values::Edition,
 };
-use plenary_tests::tables::rows::{compose, genesis, secret, who};
+use plenary_tests::{
+    keys::secret,
+    tables::rows::{compose, genesis, who},
+};
 use serde_json::Value;
 
 use crate::{

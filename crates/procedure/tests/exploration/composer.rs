@@ -11,8 +11,9 @@ use plenary_core::{
     signature::sign,
 };
 use plenary_procedure::act::context::Context;
+use plenary_tests::keys::secret;
 
-use crate::rows::{compose, secret};
+use crate::rows::compose;
 
 /// A row, and the records that it names by their ids.
 type Key = (String, Vec<Digest>);

@@ -14,15 +14,10 @@ use plenary_procedure::{
     state::{Deliverable, DeliverableStanding, ObjectionStanding, SubjectState},
     values::{Document, Edition, document::manifest},
 };
+use plenary_tests::keys::secret;
 use serde_json::Value;
 
-use crate::{
-    receipts,
-    rows::{secret, who},
-    violation::Violation,
-    voices::Voices,
-    world::World,
-};
+use crate::{receipts, rows::who, violation::Violation, voices::Voices, world::World};
 
 /// A call, as the records that opened and changed it say.
 #[derive(Clone, Debug)]
