@@ -26,6 +26,7 @@ mod receipts;
 mod review;
 mod rewriting;
 mod signers;
+mod unusual;
 mod vault;
 mod witness;
 

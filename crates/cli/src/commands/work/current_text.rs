@@ -8,6 +8,7 @@ use std::{
 use plenary_core::{Digest, Object};
 use plenary_input::media_type::ending;
 use plenary_procedure::{
+    correction::rescission::RecordRescind,
     document::redaction::DocumentRedact,
     record::RecordType,
     values::{Document as File, Label, document},
@@ -49,12 +50,9 @@ impl CurrentText {
             })?;
             let mut current = text("deliverable", manifest.0);
             // It keeps the manifest that was agreed to; redactions say what stands in for that text.
-            for line in lookup::chain(session, &session.subject(&current.path)?)? {
-                if line.record_type == RecordType::DOCUMENT_REDACT.as_str() {
-                    let redaction: DocumentRedact = lookup::body(&lookup::record(session, line.id.0)?)?;
-                    if redaction.before.0 == current.manifest {
-                        current.manifest = document::manifest(&redaction.after);
-                    }
+            for redaction in redactions(&current.path, session)? {
+                if redaction.before.0 == current.manifest {
+                    current.manifest = document::manifest(&redaction.after);
                 }
             }
             return Ok(current);
@@ -82,6 +80,38 @@ impl CurrentText {
             "ask another node with --node",
         ))
     }
+}
+
+/// The redactions of a subject's texts that were not taken back, the oldest first.
+fn redactions(path: &str, session: &Session<'_>) -> Result<Vec<DocumentRedact>, Problem> {
+    let mut standing = Vec::new();
+    for line in lookup::chain(session, &session.subject(path)?)? {
+        let record = || lookup::record(session, line.id.0);
+        if line.record_type == RecordType::DOCUMENT_REDACT.as_str() {
+            standing.push((line.id.0, lookup::body::<DocumentRedact>(&record()?)?));
+        } else if line.record_type == RecordType::RECORD_RESCIND.as_str() {
+            let rescission: RecordRescind = lookup::body(&record()?)?;
+            standing.retain(|(id, _)| *id != rescission.record.0);
+        }
+    }
+    // One of another file, such as the reasons of an objection, stands in the same chain.
+    Ok(standing.into_iter().map(|(_, redaction)| redaction).filter(|it| it.document.is_some()).collect())
+}
+
+/// The record that published a text of a deliverable; none of another kind of text, or of one that stands in for another.
+pub fn publisher(id: &str, manifest: &Digest, session: &Session<'_>) -> Result<Option<Digest>, Problem> {
+    if Label::parse(id).is_none() {
+        return Ok(None);
+    }
+    let publishing = [RecordType::BASELINE_PUBLISH, RecordType::EDITORIAL_FIX].map(RecordType::as_str);
+    for line in lookup::chain(session, &session.subject(&format!("deliverable/{id}"))?)? {
+        if publishing.contains(&line.record_type.as_str())
+            && package(&lookup::record(session, line.id.0)?.body, manifest).is_some()
+        {
+            return Ok(Some(line.id.0));
+        }
+    }
+    Ok(None)
 }
 
 /// The files with this manifest, among those that a record names.

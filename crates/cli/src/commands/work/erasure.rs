@@ -17,7 +17,7 @@ use crate::{
         values::{parse, parse_word},
     },
     client::session::Session,
-    commands::work::current_text::CurrentText,
+    commands::work::current_text::{self, CurrentText},
     exit::Exit,
     forms::record,
     problem::Problem,
@@ -32,13 +32,16 @@ pub fn erase(args: &EraseArgs, session: &Session<'_>, screen: &mut Screen<'_>) -
         (None, Some(manifest)) => (Some(parse("the document", &args.id)?), None, parse("--text", manifest)?),
         (None, None) => (Some(parse("the document", &args.id)?), None, current(&args.id, session)?),
     };
+    // The rules know a deliverable's earlier version only by the record that published it.
+    let is_earlier = document.is_some() && args.text.is_some();
+    let published = if is_earlier { current_text::publisher(&args.id, &before, session)? } else { None };
     let after = match args.instead.as_slice() {
         [] => vec![notice(&args.id, before, session, screen)?],
         files => document::read_all(files, session, screen)?,
     };
     let record = DocumentRedact {
         document: document.map(Text),
-        published: None,
+        published: published.map(Text),
         named_by,
         before: Text(before),
         after,
