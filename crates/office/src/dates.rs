@@ -80,6 +80,10 @@ pub fn of(reader: Reader<'_>, group: &Group) -> Result<Vec<Appointment>, Fault> 
     reader.all(&group.id)?.iter().try_for_each(|it| dates.meeting(it))?;
     reader.all(&group.id)?.iter().try_for_each(|it| dates.deliverable(it))?;
     reader.all(&group.id)?.iter().try_for_each(|it| dates.action(it))?;
+    // Nobody is reminded of what the ledger would refuse.
+    if group.is_closed(Time(reader.view().now())) {
+        dates.found.retain(|it| matches!(it.when, When::Days(..)));
+    }
     Ok(dates.found)
 }
 

@@ -43,7 +43,7 @@ impl Work {
         let liaisons = request.all()?;
         Ok(Self {
             group: group.clone(),
-            is_closed: group.closure.is_some() && group.closes.is_none_or(|closes| closes <= request.node.head.time),
+            is_closed: group.is_closed(request.node.head.time),
             is_truncated: meetings.is_truncated
                 || all.is_truncated
                 || is_cut

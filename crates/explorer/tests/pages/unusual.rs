@@ -56,6 +56,10 @@ async fn nothing_waits_in_a_closed_group() {
     says(&Case::after(closed), "/", &["Waits for", "Action is due"]).await;
     let case = Case::after(&format!("{closed}\n2020-03-01 key.revoke anna"));
     says(&case, "/", &["The parent group closed it", "Nothing waits for anybody", "No date lies ahead"]).await;
+    for (case, is_due) in [(Case::after(closed), true), (case, false)] {
+        let calendar = get(&open(&case.node), "/calendar.ics").await.body;
+        assert!(calendar.contains("Meeting 2") && calendar.contains("Action DLT-A001 is due") == is_due, "{calendar}");
+    }
 }
 
 #[tokio::test]

@@ -74,6 +74,13 @@ pub struct Group {
     pub closes: Option<Time>,
 }
 
+impl Group {
+    /// Whether the parent group has closed it by a time, so that none of its work can be done any more.
+    pub fn is_closed(&self, time: Time) -> bool {
+        self.closure.is_some() && self.closes.is_none_or(|closes| closes <= time)
+    }
+}
+
 /// Terms that took the place of others.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Terms {
