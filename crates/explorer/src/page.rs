@@ -14,7 +14,6 @@ pub(crate) mod offer;
 pub(crate) mod offices;
 pub(crate) mod record_row;
 pub(crate) mod request;
-pub(crate) mod sequel;
 pub(crate) mod version;
 pub(crate) mod visitor;
 pub(crate) mod wording;

@@ -35,6 +35,7 @@ pub use crate::methods::{
         proof::{Change, Consistency, Dossier, Receipt},
         record::{FindingWord, Record, RecordLine, RuleFinding, SignerLine},
         record_type::RecordTypeForm,
+        sequel::{CorrectionLine, Sequel},
         submission::{RefusalLine, Submission, SubmissionState},
     },
     meeting::{

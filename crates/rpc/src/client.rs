@@ -25,7 +25,7 @@ use crate::{
     answer::{
         Block, BlockLine, Change, Checkpoint, Consistency, Contradiction, Contribution, Dossier, Events, Genesis,
         Group, Health, LedgerHead, Named, NodeStatus, Page, ParentReports, Peer, PositionLine, Preview, Receipt,
-        Record, RecordLine, Registrant, Role, Submission, Validators, Version,
+        Record, RecordLine, Registrant, Role, Sequel, Submission, Validators, Version,
     },
     client::{
         address::{Address, ConnectError},
@@ -297,6 +297,11 @@ impl Client {
     /// `ledger_getRecord`, by its id
     pub async fn record(&self, id: Digest) -> Result<Record, ClientError> {
         self.ask("ledger_getRecord", [("id", id.to_string().into())]).await
+    }
+
+    /// `ledger_getSequel`
+    pub async fn sequel(&self, id: Digest) -> Result<Sequel, ClientError> {
+        self.ask("ledger_getSequel", [("id", id.to_string().into())]).await
     }
 
     /// `ledger_getRecord`, by its entry's place in the log

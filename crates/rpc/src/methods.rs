@@ -8,7 +8,7 @@ use crate::methods::{
     deliverable::provenance,
     events::subscription,
     group::{activity, calendar, organization, role, rule, terms},
-    ledger::{completeness, preview, proof, record, record_type, submission},
+    ledger::{completeness, preview, proof, record, record_type, sequel, submission},
     meeting::contribution,
     node::{contradiction, validator},
 };
@@ -41,6 +41,7 @@ pub(crate) fn all() -> Vec<Method> {
     methods.extend(validator::methods());
     methods.extend(ledger::methods());
     methods.extend(record::methods());
+    methods.extend(sequel::methods());
     methods.extend(record_type::methods());
     methods.extend(submission::methods());
     methods.extend(preview::methods());

@@ -20,7 +20,11 @@ use crate::{
 
 pub use crate::methods::{
     events::cursor,
-    ledger::{preview::judge as preview, record::is_position},
+    ledger::{
+        preview::judge as preview,
+        record::is_position,
+        sequel::{is_voidable, voiding},
+    },
     method::Context,
     node::validator::epoch,
 };

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use plenary_core::Object;
-use plenary_rpc::answer::{Record, RecordLine};
+use plenary_rpc::answer::{Record, RecordLine, Sequel};
 
 use crate::{
     screen::findings,
@@ -86,6 +86,16 @@ pub fn describe(record: &Record) -> String {
         body(&record.body),
         findings::describe(&line.findings)
     )
+}
+
+/// What later records say of one, a line each.
+pub fn sequel(sequel: &Sequel) -> String {
+    let void = sequel.voided_by.map(|by| format!("void       by record {by}\n"));
+    let rescinded = sequel.rescinded_by.map(|by| format!("taken back by record {by}\n"));
+    let corrections = sequel.corrections.iter().map(|it| {
+        format!("corrected  {} should read {}, by record {}\n", plain(&it.field), plain(&it.value), it.record)
+    });
+    void.into_iter().chain(rescinded).chain(corrections).collect()
 }
 
 /// What the ledger did with a record, and what it found.

@@ -1,5 +1,6 @@
 //! Commands where things did not go the usual way; each ledger is made by rows as in `tests/rules`.
 
+use plenary_cli::exit::Exit;
 use plenary_procedure::values::document::manifest;
 use plenary_tests::tables::{cases::Case, rows::document};
 use serde_json::Value;
@@ -43,4 +44,40 @@ fn an_earlier_version_of_a_deliverable_is_erased_by_its_manifest() {
     let body = erasure(&case, &format!(" --text {}", manifest(&[document("text-1")])));
     assert_eq!(body["published"], first.to_string());
     assert_eq!(erasure(&case, "").get("published"), None);
+}
+
+#[test]
+fn a_record_is_shown_with_what_later_ones_say_of_it() {
+    let before = Case::after("use rescissions\n2017-09-02 contribution.submit ben");
+    let about = "record=id:contribution.submit subject=fg-dlt/contribution/DLT-I-002";
+    let redacted = "2017-09-03 document.redact tsb+carla/privacy-officer";
+    let rescinded =
+        "2017-09-04 record.rescind tsag/parent record=id:document.redact subject=fg-dlt/contribution/DLT-I-001";
+    //    rows, whose record is shown, what is said, where a program finds the later record
+    for (rows, shown, said, pointer) in [
+        (format!("2017-09-03 record.void ben+tsb {about}"), "contribution.submit", "void       by", "/voided_by"),
+        (format!("{redacted}\n{rescinded}"), "document.redact", "taken back by", "/rescinded_by"),
+        (
+            format!("2017-09-03 record.correct tsb {about} field=at new.moment=2017-09-01T08:00:00Z"),
+            "contribution.submit",
+            "corrected  at should read 2017-09-01T08:00:00Z, by",
+            "/corrections/0/record",
+        ),
+    ] {
+        let case = before.then(&rows);
+        let (desk, show) = (Desk::new(&serve(&case.node), october), format!("records show {}", case.last[shown]));
+        let text = desk.must(&show).data;
+        assert!(text.contains(&format!("\n{said} record {}\n", case.record)), "{text}");
+        let json: Value = serde_json::from_str(&desk.must(&format!("{show} --json")).data).unwrap();
+        assert_eq!(json["sequel"].pointer(pointer).unwrap(), &case.record.to_string(), "{json}");
+        assert_eq!(json["type"], shown);
+    }
+}
+
+#[test]
+fn what_was_voided_is_not_said_never_to_have_been() {
+    let void = "2017-09-03 record.void anna+tsb record=id:contribution.submit subject=fg-dlt/contribution/DLT-I-001";
+    let case = Case::after("use rescissions").then(void);
+    let said = Desk::new(&serve(&case.node), october).fails("contribution show DLT-I-001", Exit::NotFound);
+    assert!(said.contains(&format!("it was voided by record {}", case.record)), "{said}");
 }

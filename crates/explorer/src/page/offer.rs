@@ -4,9 +4,12 @@ use plenary_procedure::{
     record::{Capacity, RecordType as Act},
     state::{Mode, Registration},
 };
-use plenary_rpc::answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine, Record};
+use plenary_rpc::{
+    answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine, Record},
+    reader::is_voidable,
+};
 
-use crate::page::{Link, PageRequest, sequel};
+use crate::page::{Link, PageRequest};
 
 /// The acts whose conditions hold.
 pub(crate) fn when(request: &PageRequest<'_>, query: &str, acts: &[(bool, Act)]) -> Vec<Link> {
@@ -138,7 +141,7 @@ pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str
     let acts = [
         (begun.is_some() && field("title").is_some(), Act::TITLE_CORRECT),
         (is_own, Act::RECORD_CORRECT),
-        (is_own && sequel::is_voidable(&line.record_type), Act::RECORD_VOID),
+        (is_own && is_voidable(&line.record_type), Act::RECORD_VOID),
     ];
     let mut links = when(request, &form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish(), &acts);
     let reads_lists =

@@ -9,10 +9,10 @@ use plenary_procedure::{
     state::{Noun, Organization, Ruleset},
 };
 use plenary_rpc::{
-    answer::{Group, Named, NodeStatus, Page, Record, RecordLine},
+    answer::{Group, Named, NodeStatus, Page, Record, RecordLine, Sequel},
     challenge::Requester,
     json::Hash,
-    reader::{Params, Reader},
+    reader::{Params, Reader, voiding},
     reason::Reason,
 };
 use serde::de::DeserializeOwned;
@@ -20,9 +20,7 @@ use serde_json::{Value, value::RawValue};
 
 use crate::{
     limits,
-    page::{
-        Address, Form, Heading, Layout, Link, PageError, Paths, RecordRow, format, offices::Offices, sequel, wording,
-    },
+    page::{Address, Form, Heading, Layout, Link, PageError, Paths, RecordRow, format, offices::Offices, wording},
     tally::Tally,
 };
 
@@ -341,8 +339,13 @@ impl<'a> PageRequest<'a> {
         lines.into_iter().map(row).collect()
     }
 
+    /// What later records say of a record.
+    pub(crate) fn sequel(&self, line: &RecordLine) -> Result<Sequel, PageError> {
+        self.ask("ledger_getSequel", &params([("id", line.index.0.into())]))
+    }
+
     /// Whether a record was voided.
     pub(crate) fn is_void(&self, line: &RecordLine) -> bool {
-        sequel::voiding(line, self.reader).is_ok_and(|by| by.is_some())
+        voiding(self.reader.view(), line).is_ok_and(|by| by.is_some())
     }
 }

@@ -13,7 +13,7 @@ use plenary_rpc::{
 };
 use serde_json::Value;
 
-use crate::page::{File, Link, PageError, PageRequest, link, sequel};
+use crate::page::{File, Link, PageError, PageRequest, link};
 
 /// A version.
 pub(crate) struct Version {
@@ -58,34 +58,18 @@ impl Version {
     /// The texts of the contribution or deliverable with this number, the newest first; what stands in for a redacted
     /// one comes just before it. `records` may bring texts of other numbers, as a merger does.
     pub(crate) fn all(number: &str, records: &[Record], request: &PageRequest<'_>) -> Result<Vec<Self>, PageError> {
-        let (mut versions, mut current) = (Vec::<Self>::new(), String::new());
-        for record in records {
-            let Some(act) = RecordType::parse(&record.line.record_type) else { continue };
-            let edition = Edition::of(act, &record.body, record.line.number.as_deref());
-            let Some(edition) = edition.filter(|edition| edition.number == number) else { continue };
-            let (manifest, count) =
-                (Some(edition.manifest()), |field| record.body.get(field).map_or_default(Value::to_string));
-            let title = match act {
-                RecordType::DOCUMENT_REDACT => {
-                    versions = redacted(versions, &edition, record, request)?;
-                    continue;
-                }
-                RecordType::EDITORIAL_FIX => {
-                    // Its record also names the file that shows the difference.
-                    let corrected = Self::with(&edition.documents, format!("{current}, corrected"), record, request)?;
-                    versions.push(Self { manifest, ..corrected });
-                    continue;
-                }
-                RecordType::BASELINE_PUBLISH => format!("Version {}", count("version")),
-                RecordType::CONTRIBUTION_REVISE => format!("Revision {}", count("revision")),
-                RecordType::CONTRIBUTION_ADDENDUM => "Addendum".to_owned(),
-                RecordType::CONTRIBUTION_CORRIGENDUM => "Corrigendum".to_owned(),
-                _ => "Revision 1".to_owned(),
-            };
-            current.clone_from(&title);
-            versions.push(Self { manifest, ..Self::of(title, record, request)? });
+        let mut versions = Vec::new();
+        for Text { title, record, edition, redaction } in texts(number, records, request)?.into_iter().rev() {
+            if let Some((redaction, manifest)) = redaction {
+                let stand_in = Self::of(format!("{title}, redacted"), redaction, request)?;
+                versions.push(Self { manifest: Some(manifest), ..stand_in });
+            }
+            // A correction also names the file that shows the difference.
+            let is_correction = record.line.record_type == RecordType::EDITORIAL_FIX.as_str();
+            let files = if is_correction { edition.documents.clone() } else { document::named(&record.body) };
+            let version = Self::with(&files, title, record, request)?;
+            versions.push(Self { manifest: Some(edition.manifest()), is_redacted: redaction.is_some(), ..version });
         }
-        versions.reverse();
         Ok(versions)
     }
 
@@ -101,26 +85,50 @@ impl Version {
     }
 }
 
-/// The versions, the oldest first, after a redaction that has brought `edition`.
-fn redacted(
-    versions: Vec<Version>,
-    edition: &Edition,
-    redaction: &Record,
-    request: &PageRequest<'_>,
-) -> Result<Vec<Version>, PageError> {
-    if sequel::rescission(&redaction.line, request.reader)?.is_some() {
-        return Ok(versions);
+/// A text as a record has published it.
+struct Text<'a> {
+    title: String,
+    record: &'a Record,
+    edition: Edition,
+    /// Its last redaction that stands, and the manifest of what that has brought.
+    redaction: Option<(&'a Record, Digest)>,
+}
+
+/// The texts of a number, the oldest first.
+fn texts<'a>(number: &str, records: &'a [Record], request: &PageRequest<'_>) -> Result<Vec<Text<'a>>, PageError> {
+    let mut texts: Vec<Text<'a>> = Vec::new();
+    for record in records {
+        let Some(act) = RecordType::parse(&record.line.record_type) else { continue };
+        let edition = Edition::of(act, &record.body, record.line.number.as_deref());
+        let Some(edition) = edition.filter(|edition| edition.number == number) else { continue };
+        let count = |field| record.body.get(field).map_or_default(Value::to_string);
+        let title = match act {
+            RecordType::DOCUMENT_REDACT => {
+                if request.sequel(&record.line)?.rescinded_by.is_none() {
+                    redact(&mut texts, record, edition.manifest());
+                }
+                continue;
+            }
+            RecordType::EDITORIAL_FIX => {
+                format!("{}, corrected", texts.last().map_or_default(|last| last.title.trim_suffix(", corrected")))
+            }
+            RecordType::BASELINE_PUBLISH => format!("Version {}", count("version")),
+            RecordType::CONTRIBUTION_REVISE => format!("Revision {}", count("revision")),
+            RecordType::CONTRIBUTION_ADDENDUM => "Addendum".to_owned(),
+            RecordType::CONTRIBUTION_CORRIGENDUM => "Corrigendum".to_owned(),
+            _ => "Revision 1".to_owned(),
+        };
+        texts.push(Text { title, record, edition, redaction: None });
     }
-    let before = RecordType::DOCUMENT_REDACT.read::<DocumentRedact>(&redaction.body).ok().map(|body| body.before.0);
-    let mut after = Vec::new();
-    for version in versions {
-        if version.is_redacted || version.manifest != before {
-            after.push(version);
-            continue;
+    Ok(texts)
+}
+
+/// What stands in for a text may be redacted in turn, and the same text may have been published several times.
+fn redact<'a>(texts: &mut [Text<'a>], redaction: &'a Record, after: Digest) {
+    let Ok(DocumentRedact { before, .. }) = RecordType::DOCUMENT_REDACT.read(&redaction.body) else { return };
+    for text in texts {
+        if text.redaction.map_or_else(|| text.edition.manifest(), |(_, manifest)| manifest) == before.0 {
+            text.redaction = Some((redaction, after));
         }
-        let title = format!("{}, redacted", version.title.trim_suffix(", redacted"));
-        let stand_in = Version { manifest: Some(edition.manifest()), ..Version::of(title, redaction, request)? };
-        after.extend([Version { is_redacted: true, ..version }, stand_in]);
     }
-    Ok(after)
 }

@@ -2,16 +2,12 @@
 
 use askama::Template;
 use plenary_procedure::values::document;
-use plenary_rpc::answer::{Receipt, Record};
+use plenary_rpc::answer::{Receipt, Record, Sequel};
 use serde_json::Value;
 
 use crate::page::{
-    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters,
-    finding::written,
-    format, link, offer,
-    record_row::summary,
-    request::params,
-    sequel::{self, Sequel},
+    File, Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, finding::written, format, link, offer,
+    record_row::summary, request::params,
 };
 
 #[derive(Template)]
@@ -21,7 +17,7 @@ struct RecordPage {
     summary: String,
     record: Record,
     signers: Vec<Link>,
-    sequels: Vec<Sequel>,
+    sequel: Sequel,
     subjects: Vec<Link>,
     body: Vec<(String, String)>,
     documents: Vec<File>,
@@ -59,7 +55,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         layout: request.layout(&format::title(&summary)).offering(offer::of_record(request, &record, "mistake")),
         summary,
         signers,
-        sequels: sequel::of(&record.line, request.reader)?,
+        sequel: request.sequel(&record.line)?,
         subjects,
         body: record.body.iter().map(|(name, value)| (format::title(name), written(value))).collect(),
         documents: document::named(&record.body).iter().map(|it| File::of(it, request)).collect::<Result<_, _>>()?,

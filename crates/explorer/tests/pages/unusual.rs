@@ -127,6 +127,10 @@ async fn a_redaction_shows_the_text_that_stands_in() {
         ["Revision 2", &second, "Revision 1, redacted", &stand_in, "Revision 1", &first, "Replaced by a redaction"];
     says(&Case::after(redacted), "/contributions/DLT-I-001", &files).await;
 
+    let again = "2017-09-06 document.redact tsb+carla/privacy-officer before=manifest:redacted after=docs:less";
+    let files = ["Revision 1, redacted", &file("less"), "Revision 1", &first, &format!("not {stand_in}")];
+    says(&Case::after(redacted).then(again), "/contributions/DLT-I-001", &files).await;
+
     let subject = "subject=fg-dlt/contribution/DLT-I-001";
     let case =
         Case::after(&format!("{redacted}\n2017-09-06 record.rescind tsag/parent record=id:document.redact {subject}"));

@@ -20,6 +20,7 @@ pub(crate) mod preview;
 pub(crate) mod proof;
 pub(crate) mod record;
 pub(crate) mod record_type;
+pub(crate) mod sequel;
 pub(crate) mod submission;
 
 /// Where ledger time comes from.

@@ -4,7 +4,7 @@
 //! the methods are the same for all.
 
 use plenary_core::{Name, Subject};
-use plenary_procedure::state::{Noun, SubjectState};
+use plenary_procedure::state::{Noun, SubjectState, Voided};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -141,8 +141,11 @@ pub(crate) fn find<T: Shown>(view: &dyn View, arguments: &Arguments) -> Result<F
 pub(crate) fn find_id<T: Shown>(view: &dyn View, id: &str) -> Result<Found<T>, Fault> {
     let (group, id) = subjects::locate(view, id)?;
     let leaf = T::LEAF.map_or_default(|leaf| format!("/{leaf}"));
-    let found = subjects::state::<T>(view, &format!("{group}/{}/{id}{leaf}", T::FOLDER))?;
-    let absent = || Fault::new(T::ABSENT, format!("the group has no such {}", T::WORD));
-    let (subject, state) = found.ok_or_else(absent)?;
+    let path = format!("{group}/{}/{id}{leaf}", T::FOLDER);
+    let Some((subject, state)) = subjects::state::<T>(view, &path)? else {
+        let voided = subjects::state::<Voided>(view, &path)?;
+        let why = voided.map_or_default(|(_, voided)| format!(": it was voided by record {}", voided.by));
+        return Err(Fault::new(T::ABSENT, format!("the group has no such {}{why}", T::WORD)));
+    };
     Ok(Found { group, id, subject, state })
 }

@@ -44,6 +44,7 @@ fn examples(view: &Node) -> BTreeMap<&'static str, Value> {
         ("ledger_getCheckpoint", json!({})),
         ("ledger_getGenesis", json!({})),
         ("ledger_getRecord", json!({ "id": first.id().to_string() })),
+        ("ledger_getSequel", json!({ "id": first.id().to_string() })),
         ("ledger_listRecords", json!({ "subject": "organization/org-0000", "limit": 1 })),
         ("ledger_listLatestRecords", json!({ "limit": 1 })),
         ("ledger_previewRecord", json!({ "record": text(&new) })),

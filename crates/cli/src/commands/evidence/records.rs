@@ -2,9 +2,10 @@
 
 use plenary_core::Subject;
 use plenary_rpc::{
-    answer::{Page, RecordLine},
+    answer::{Page, Record, RecordLine, Sequel},
     client::Part,
 };
+use serde::Serialize;
 
 use crate::{
     args::{RecordsVerb, values::parse_record_type},
@@ -56,10 +57,24 @@ fn list(session: &Session<'_>, screen: &mut Screen<'_>, page: &Page<RecordLine>)
     }
 }
 
+/// A record, with what later ones say of it.
+#[derive(Serialize)]
+struct Shown<'a> {
+    #[serde(flatten)]
+    record: &'a Record,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sequel: Option<Sequel>,
+}
+
 fn show(session: &Session<'_>, screen: &mut Screen<'_>, id: &str) -> Result<Exit, Problem> {
     let record = lookup::find(session, id)?;
-    screen.json(&record)?;
-    screen.show(&record::describe(&record))?;
+    let sequel = match session.remote.ask(async |client| client.sequel(record.line.id.0).await) {
+        // A node with an earlier program does not tell.
+        Err(problem) if problem.is_refusal("unknown_method") => None,
+        told => Some(told?),
+    };
+    screen.show(&(record::describe(&record) + &sequel.as_ref().map_or_default(record::sequel)))?;
+    screen.json(&Shown { record: &record, sequel })?;
     session.show_notice(screen)?;
     screen.done(&format!("plenary receipt get {}", record.line.id))
 }
