@@ -84,7 +84,8 @@ async fn a_correction_stands_beside_what_it_corrects() {
         2017-06-07 meeting.announce tsb
         2017-06-20 record.correct tsb record=id:meeting.announce subject=fg-dlt/group field=starts.date new.date=2017-10-18",
     );
-    says(&case, "/records/meeting.announce", &["Corrected starts.date should read 2017-10-18", "2017-10-17"]).await;
+    says(&case, "/records/meeting.announce", &["Corrected The field starts.date should read 2017-10-18", "2017-10-17"])
+        .await;
     let correction = format!("/records/{}", case.record);
     assert!(page(&case, "/records/meeting.announce").await.links.contains(&correction));
     // The group's establishment stands in the same chain.
