@@ -1,4 +1,4 @@
-//! Every case of the rules' tables has sound pages, whose links lead somewhere.
+//! The cases of the rules' tables that a node takes have sound pages, whose links lead somewhere.
 
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ async fn links(router: &Router, path: &str, case: &str) -> Vec<String> {
 
 /// Follows the links of the page of each case's last record.
 async fn follow(edition: Edition) {
-    let mut count = 0_usize;
+    let mut are_activated = Vec::new();
     for case in cases::all(edition) {
         let router = open(&case.node);
         let mut found: BTreeSet<String> =
@@ -38,9 +38,11 @@ async fn follow(edition: Edition) {
         for link in found {
             links(&router, &link, &case.name).await;
         }
-        count = count.saturating_add(1);
+        are_activated.push(case.last.contains_key("rules.activate"));
     }
-    assert!(800 < count, "only {count} cases were played");
+    // A refused activation would leave all to the first edition; a few tables put the second in force themselves.
+    let count = are_activated.into_iter().filter(|is_activated| *is_activated == (edition == Edition::Two)).count();
+    assert!(700 < count, "only {count} cases were played under {edition:?}");
 }
 
 #[tokio::test]

@@ -1,7 +1,10 @@
 //! What the pages say where things did not go the usual way; each ledger is made by rows as in `tests/rules`.
 
 use plenary_core::hash::Digest;
-use plenary_tests::{markup::Markup, tables::cases::Case};
+use plenary_tests::{
+    markup::Markup,
+    tables::{cases::Case, rows::who},
+};
 
 use crate::{get, open};
 
@@ -59,6 +62,8 @@ async fn nothing_waits_in_a_closed_group() {
     for (case, is_due) in [(Case::after(closed), true), (case, false)] {
         let calendar = get(&open(&case.node), "/calendar.ics").await.body;
         assert!(calendar.contains("Meeting 2") && calendar.contains("Action DLT-A001 is due") == is_due, "{calendar}");
+        let work = get(&open(&case.node), &format!("/work/{}.json", who("chair"))).await.body;
+        assert_eq!(work != "[]", is_due, "{work}");
     }
 }
 
