@@ -3,7 +3,7 @@
 
 use jsonrpsee::types::ErrorObjectOwned;
 use plenary_core::{RecordError, SignatureError};
-use plenary_procedure::record::Refusal;
+use plenary_procedure::record::{RecordRefusal, Refusal};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -125,9 +125,23 @@ impl From<Refusal> for Fault {
             remedy: refusal.remedy().to_owned(),
             rule: refusal.clause(),
             docs: format!("/rules/{}", refusal.rule().id),
+            facts: field(&refusal).map(|field| ("field".to_owned(), field.into())).into_iter().collect(),
             ..FaultData::default()
         };
         Self { code: refusal.category().code(), data: Box::new(data) }
+    }
+}
+
+/// The field of the body that a refusal is about, so that a form can say it there.
+fn field(refusal: &Refusal) -> Option<&'static str> {
+    match refusal {
+        Refusal::Record(RecordRefusal::Field { field, .. } | RecordRefusal::List { field }) => Some(field),
+        Refusal::Cited(refusal, _) => field(refusal),
+        Refusal::Record(_)
+        | Refusal::Group(_)
+        | Refusal::Meeting(_)
+        | Refusal::Deliverable(_)
+        | Refusal::Validator(_) => None,
     }
 }
 
