@@ -63,7 +63,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         (agreed, "agreed by the group", "deliverables"),
         (participants.count, "participants", "participants"),
     ];
-    let mut dates = calendar::upcoming(&work, &request.paths, &request.today());
+    let mut dates = calendar::upcoming(request, &work)?;
     dates.truncate(limits::DATES);
     let home = Home {
         layout: request.layout("Overview"),
@@ -75,7 +75,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
                 page,
             })
             .into(),
-        pending: pending::all(&work, &request.paths, request.node.head.time),
+        pending: pending::all(request, &work, request.node.head.time),
         dates,
         latest,
         is_truncated: work.is_truncated,

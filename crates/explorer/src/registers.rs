@@ -57,14 +57,8 @@ impl Registered for Liaison {
     const WORDS: (&'static str, &'static str) = ("liaison", "Liaison statements");
 
     fn entry(self, request: &PageRequest<'_>) -> Entry {
-        let (is, has_come) = (|standing| self.standing == standing, self.direction == "in");
-        let acts = [
-            (is("draft"), Act::LIAISON_APPROVE),
-            (is("approved"), Act::LIAISON_SEND),
-            (is("open") && has_come, Act::LIAISON_DRAFT),
-            (is("open"), Act::LIAISON_CLOSE),
-        ];
-        let offers = offer::when(request, &format!("liaison={0}&reply_to={0}", self.id), &acts);
+        let has_come = self.direction == "in";
+        let offers = offer::of_liaison(request, &self);
         let reply = self.reply_by.map_or_default(|day| format!("; a reply is asked for by {}", format::day(&day)));
         let detail = format!("{}, for {}{reply}", if has_come { "Incoming" } else { "Outgoing" }, self.purpose);
         Entry { id: self.id, title: self.title, standing: self.standing, detail, offers }
@@ -76,8 +70,10 @@ impl Registered for Proposal {
 
     fn entry(self, request: &PageRequest<'_>) -> Entry {
         let is_open = self.deliverable.is_none() && self.standing != "withdrawn";
-        let acts =
-            [(is_open, Act::WORK_ITEM_ADOPT), (is_open && request.offices.is(&self.by), Act::WORK_ITEM_WITHDRAW)];
+        let acts = [
+            (is_open, Act::WORK_ITEM_ADOPT),
+            (is_open && request.offices.speaks_for(&self.by), Act::WORK_ITEM_WITHDRAW),
+        ];
         let offers = offer::when(request, &format!("proposal={}&kind={}", self.id, self.kind), &acts);
         let adopted = self.deliverable.map_or_default(|number| format!(", adopted as {number}"));
         Entry {

@@ -87,9 +87,20 @@ pub fn of(reader: Reader<'_>, group: &Group) -> Result<Vec<Appointment>, Fault> 
     Ok(dates.found)
 }
 
+/// The last moment at which people register in time. Where a notice sets no day for that, the terms do (R23).
+pub fn registration_ends(reader: Reader<'_>, meeting: &Meeting) -> Result<Option<Time>, Fault> {
+    if let Some(deadline) = &meeting.registration {
+        return Ok(Some(deadline.instant));
+    }
+    let rules = reader.state::<state::Ruleset>(&format!("{}/ruleset", meeting.group))?;
+    let day = rules.and_then(|rules| Date::parse(&meeting.starts)?.minus_days(rules.parameters.registration_days));
+    Ok(day.and_then(|day| timezone::end_of(&meeting.zone, day).ok()).map(Time))
+}
+
 /// Whether somebody is asked in a deliverable's latest call, and has answered neither alone nor as a delegate.
 pub fn owes_answer(reader: Reader<'_>, deliverable: &Deliverable, who: &str) -> Result<bool, Fault> {
-    let (group, Some(call)) = (&deliverable.group, &deliverable.call) else { return Ok(false) };
+    let (group, call) = (&deliverable.group, deliverable.call.as_ref().filter(|_| !deliverable.has_outdated_call()));
+    let Some(call) = call else { return Ok(false) };
     let organization = delegated_by(reader, group, who)?;
     for by in [who].into_iter().chain(organization.as_deref()) {
         if deliverable.objections.iter().any(|it| it.call == call.id && it.by == by)
@@ -176,20 +187,12 @@ impl Dates<'_> {
         self.found.push(due("contributions", "Contributions are due", it.contributions.instant));
         if it.closed.is_none() {
             let concern = Concern::Unregistered(format!("{}/meeting/{}", it.group, it.id));
-            let ends = it.registration.as_ref().map(|deadline| deadline.instant);
-            let ends = ends.map_or_else(|| self.registration_by_terms(it, first), |ends| Ok(Some(ends)))?;
+            let ends = registration_ends(self.reader, it)?;
             self.found
                 .extend(ends.map(|ends| Appointment { concern, ..due("registration", "Registration ends", ends) }));
         }
         self.found.push(Appointment { place: it.place.clone(), ..meeting });
         Ok(())
-    }
-
-    /// Where a notice sets no day for registering, the terms do.
-    fn registration_by_terms(&self, meeting: &Meeting, first: Date) -> Result<Option<Time>, Fault> {
-        let rules = self.reader.state::<state::Ruleset>(&format!("{}/ruleset", self.group.id))?;
-        let day = rules.and_then(|rules| first.minus_days(rules.parameters.registration_days));
-        Ok(day.and_then(|day| timezone::end_of(&meeting.zone, day).ok()).map(Time))
     }
 
     fn deliverable(&mut self, it: &Deliverable) -> Result<(), Fault> {

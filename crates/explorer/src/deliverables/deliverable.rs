@@ -56,7 +56,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let call = lifecycle.deliverable.call.as_ref();
     let positions = call.map(|call| Positions::read(request, &lifecycle, call)).transpose()?;
     let page = DeliverablePage {
-        layout: request.layout(id).offering(offer::of_deliverable(request, &lifecycle.deliverable)),
+        layout: request.layout(id).offering(offer::deliverable::all(request, &lifecycle.deliverable)),
         state: state(&lifecycle, &request.today()),
         summary: summary(&lifecycle),
         editors: editors(request, id)?,

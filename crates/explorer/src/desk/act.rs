@@ -5,10 +5,10 @@ use plenary_core::{Moment, Name, Object, PartialRecord, Record};
 use plenary_input::error::InputError;
 use plenary_procedure::{
     form,
-    record::{Reach, RecordType},
+    record::{Category, Reach, RecordType},
     values::Pid,
 };
-use plenary_rpc::answer::Meeting;
+use plenary_rpc::answer::{Meeting, RefusalLine};
 
 use crate::{
     deliverables::lifecycle::{Lifecycle, text},
@@ -23,7 +23,7 @@ use crate::{
         signers,
         typed::{LISTS, Typed},
     },
-    page::{Layout, PageError, PageRequest, Version, Visitor, error::told, filters, wording},
+    page::{Layout, PageError, PageRequest, Version, Visitor, error::told, filters, format::capital, wording},
 };
 
 /// How many days a record can be signed, unless its first signer says otherwise.
@@ -37,6 +37,8 @@ struct ActPage {
     verb: &'static str,
     /// Why there is no form for the visitor.
     obstacle: Option<String>,
+    /// Whether the command line can make such a record all the same.
+    has_command: bool,
     problems: Problems,
     controls: Vec<String>,
     more: Vec<String>,
@@ -46,13 +48,22 @@ struct ActPage {
     lists: String,
 }
 
+/// What the rules say to a form that is filled in.
+enum Composed {
+    /// The record, and what opens its commitments.
+    Taken(PartialRecord, Vec<String>),
+    Refused(RefusalLine),
+}
+
 /// The form; or, once it is filled in and the rules take it, the page on which it is signed.
 pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sent: Sent) -> Result<String, PageError> {
     let (act, mut typed) = (RecordType::parse(word).ok_or(PageError::NoSuchPage)?, sent.typed);
     let obstacle = if wording::needs_command(act) {
         Some("This is done on the command line, which prints its form.".to_owned())
+    } else if request.offices.may_begin(act) {
+        request.offices.obstacle(act).map(str::to_owned)
     } else {
-        (!request.offices.may_begin(act)).then(|| format!("This is signed by {}.", form::signers(act)))
+        Some(format!("This is signed by {}.", form::signers(act)))
     };
     let (fields, mut problems) = (questions::of(request, visitor, act), Problems::new());
     if !sent.is_post {
@@ -65,9 +76,10 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sen
         let body = reading.table(&fields, "");
         problems = reading.problems;
         match problems.is_empty().then(|| compose(request, visitor, (act, body), &mut typed)) {
-            Some(Ok((record, disclosures))) => {
+            Some(Ok(Composed::Taken(record, disclosures))) => {
                 return review::page(request, visitor, &record, Some((&typed, disclosures)));
             }
+            Some(Ok(Composed::Refused(refusal))) => problems.extend([problem(&refusal, &fields)]),
             Some(Err(error @ PageError::Refused(_))) => {
                 drop(problems.insert(String::new(), format!("{error} {}", error.remedy())))
             }
@@ -76,7 +88,9 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sen
         }
     }
     let filled = Filled { typed: &typed, problems: &problems, zone: &zone };
-    let (usual, more): (Vec<&Field>, Vec<&Field>) = fields.iter().partition(|it| it.is_usual || typed.has(&it.name));
+    let is_wrong = |field: &Field| problems.keys().any(|name| is_within(name, field));
+    let (usual, more): (Vec<&Field>, Vec<&Field>) =
+        fields.iter().partition(|it| it.is_usual || typed.has(&it.name) || is_wrong(it));
     let show =
         |fields: Vec<&Field>| fields.iter().map(|field| filled.show(field, &field.name)).collect::<Result<_, _>>();
     let verb = wording::verb(act);
@@ -88,6 +102,7 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sen
         lists: typed.one(LISTS).to_owned(),
         beside: beside(request, &typed).unwrap_or_default(),
         limit: request.node.document_bytes_max.map_or(u64::MAX, |limit| limit.0),
+        has_command: request.offices.obstacle(act).is_none(),
         act,
         verb,
         obstacle,
@@ -119,13 +134,26 @@ fn beside(request: &PageRequest<'_>, typed: &Typed) -> Option<Vec<Version>> {
     records.map(|record| Version::by_source(record, request).ok()).collect()
 }
 
-/// The record with the first list of signers that the rules take, and what opens its commitments.
+/// A refusal in words, and the field at which it is said: none, unless it is about one that the form has.
+fn problem(refusal: &RefusalLine, fields: &[Field]) -> (String, String) {
+    let data = &refusal.data;
+    let name = data.facts.get("field").and_then(|name| name.as_str());
+    let name = name.filter(|name| fields.iter().any(|field| is_within(name, field))).unwrap_or_default();
+    (name.to_owned(), format!("{} ({}). {}.", capital(&data.message), data.rule, capital(&data.remedy)))
+}
+
+/// Whether a name, such as `decision.by`, is that of a field or of a part of it.
+fn is_within(name: &str, field: &Field) -> bool {
+    name.split('.').next() == Some(&field.name)
+}
+
+/// The record with the first list of signers that the rules take.
 fn compose(
     request: &PageRequest<'_>,
     visitor: &Visitor,
     (act, mut body): (RecordType, Object),
     typed: &mut Typed,
-) -> Result<(PartialRecord, Vec<String>), PageError> {
+) -> Result<Composed, PageError> {
     let is_of_organization = typed.get("who").is_some_and(|who| Pid::parse(who).is_none())
         || typed.one("subject").starts_with("organization/");
     let group = match act.reach() {
@@ -152,7 +180,7 @@ fn compose(
         signers: Vec::new(),
         record_type: act.to_string(),
     };
-    let mut first = None;
+    let mut refusals = Vec::new();
     // A person's data do not travel with a record that waits for others.
     for signers in signers::candidates(request, visitor, act, typed)
         .into_iter()
@@ -160,14 +188,14 @@ fn compose(
     {
         record.signers = signers;
         let partial = PartialRecord::unsigned(record.to_line().map_err(malformed)?).map_err(malformed)?;
-        let Some(refusal) = review::preview(visitor, &partial)?.refusal else { return Ok((partial, disclosures)) };
-        first.get_or_insert_with(|| {
-            InputError::new(format!("{} ({})", refusal.data.message, refusal.data.rule), refusal.data.remedy)
-        });
+        match review::preview(visitor, &partial)?.refusal {
+            None => return Ok(Composed::Taken(partial, disclosures)),
+            Some(refusal) => refusals.push(refusal),
+        }
     }
-    Err(first
-        .unwrap_or_else(|| {
-            InputError::new(format!("this is signed by {}", form::signers(act)), "name the other signers under More")
-        })
-        .into())
+    // Nobody chose these lists, so one that got past its signers tells what is really wrong.
+    let is_of_signers = |it: &RefusalLine| [Category::Signature, Category::Role].map(Category::code).contains(&it.code);
+    let unsigned =
+        || InputError::new(format!("this is signed by {}", form::signers(act)), "name the other signers under More");
+    Ok(Composed::Refused(refusals.into_iter().min_by_key(is_of_signers).ok_or_else(unsigned)?))
 }

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use plenary_core::Moment;
-use plenary_office::dates::owes_answer;
+use plenary_office::dates::{owes_answer, registration_ends};
 use plenary_procedure::{
     record::{Capacity, RecordType as Act},
     values::Pid,
@@ -97,15 +97,12 @@ impl<'a> Tasks<'a> {
         Ok(())
     }
 
-    fn meeting(&mut self, meeting: &Meeting) {
+    fn meeting(&mut self, meeting: &Meeting) -> Result<(), PageError> {
         let (request, query) = (self.request, format!("meeting={}", meeting.id));
         let what = Link { label: format!("Meeting {}", meeting.id), ..self.link("meetings", &meeting.id) };
         let mode = offer::registration(request, &meeting.id, None);
-        let closes = meeting.registration.as_ref().map(|deadline| deadline.instant.0);
-        if mode.is_none()
-            && request.offices.holds(Capacity::Participant, "")
-            && self.now < closes.unwrap_or(meeting.starts_at.0)
-        {
+        let closes = registration_ends(request.reader, meeting)?.map(|ends| ends.0);
+        if mode.is_none() && self.takes_part() && self.now <= closes.unwrap_or(meeting.starts_at.0) {
             let acts = offer::when(request, &query, &[(true, Act::MEETING_REGISTER)]);
             self.own.push(
                 Task::new(what.clone(), format!("You have not registered for “{}”", meeting.title), acts)
@@ -119,25 +116,30 @@ impl<'a> Tasks<'a> {
             detail: format!("Contributions until {}", request.local(meeting.contributions.instant.0)),
             ..task
         });
+        Ok(())
+    }
+
+    fn takes_part(&self) -> bool {
+        self.request.offices.holds(Capacity::Participant, "") && !self.request.offices.has_left()
     }
 
     fn deliverable(&mut self, it: &Deliverable) -> Result<(), PageError> {
         let (request, what) = (self.request, self.link("deliverables", &it.id));
-        let is_own = |by: &str| request.offices.is(by) || request.offices.holds(Capacity::Delegate, by);
         if let Some(call) = it.call.as_ref().filter(|call| call.standing == "open" && self.now <= call.closes.0)
-            && request.offices.holds(Capacity::Participant, "")
+            && self.takes_part()
             && owes_answer(request.reader, it, request.offices.who().unwrap_or_default())?
         {
             let summary = format!("The group is asked whether it agrees to “{}”", it.title);
             self.own.push(
-                Task::new(what.clone(), summary, offer::answers(request, call)).until(Some(call.closes.0), request),
+                Task::new(what.clone(), summary, offer::deliverable::answers(request, it))
+                    .until(Some(call.closes.0), request),
             );
         }
         for line in it.objections.iter().filter(|line| objection::is_open(line)) {
             let summary = format!("Objection {}, {}", line.id, objection::answered(line.responses.0));
-            let task = Task::new(what.clone(), summary, offer::of_objection(request, line))
+            let task = Task::new(what.clone(), summary, offer::deliverable::of_objection(request, it, line))
                 .until(line.answer_by.map(|it| it.0), request);
-            match (is_own(&line.by), line.responses.0) {
+            match (request.offices.speaks_for(&line.by), line.responses.0) {
                 (true, 0) => self.others.push(task),
                 (true, _) => self.own.push(task),
                 (false, 0) if request.offices.holds(Capacity::Editor, &it.id) => self.own.push(task),
@@ -155,23 +157,15 @@ impl<'a> Tasks<'a> {
         if work.is_closed {
             return Ok(());
         }
-        let (offices, paths) = (&self.request.offices, &self.request.paths);
-        work.meetings.iter().filter(|it| it.closed.is_none() && it.cancelled.is_none()).for_each(|it| self.meeting(it));
+        let (request, offices) = (self.request, &self.request.offices);
+        let mut meetings = work.meetings.iter().filter(|it| it.closed.is_none() && it.cancelled.is_none());
+        meetings.try_for_each(|it| self.meeting(it))?;
         work.deliverables.iter().try_for_each(|it| self.deliverable(it))?;
-        for matter in pending::all(work, paths, Time(self.now)) {
-            let (act, query) = matter.act;
-            if act
-                .signing()
-                .iter()
-                .filter_map(|set| set.first())
-                .any(|it| *it != Capacity::Participant && offices.own(*it).is_some())
-            {
-                self.own.push(Task::new(matter.what, matter.summary, offices.links(paths, &[act], &query)));
-            }
-        }
+        let matters = pending::all(request, work, Time(self.now)).into_iter().filter(|it| !it.acts.is_empty());
+        self.own.extend(matters.map(|it| Task::new(it.what, it.summary, it.acts)));
         for it in work.actions.iter().filter(|it| it.outcome.is_none()) {
             let holds = |role| offices.holds(role, it.scope.as_deref().unwrap_or_default());
-            if it.owner.as_ref().is_some_and(|who| offices.is(who))
+            if it.owner.as_ref().is_some_and(|who| offices.is_or_was(who))
                 || it.role.as_deref().and_then(Capacity::parse).is_some_and(holds)
             {
                 self.own.push(Task::new(
@@ -184,10 +178,11 @@ impl<'a> Tasks<'a> {
         let reads_all =
             [Capacity::Chair, Capacity::Secretariat, Capacity::Parent].iter().any(|it| offices.holds(*it, ""));
         for it in work.contributions.iter().filter(|it| it.disposal.is_none() && it.standing != "withdrawn") {
-            if it.author.as_ref().is_some_and(|who| offices.is(who))
-                || (reads_all && it.visibility.as_deref() == Some("restricted"))
-            {
-                self.texts.push(Task::new(self.link("contributions", &it.id), it.title.clone(), Vec::new()));
+            if offer::is_author(request, it) || (reads_all && it.visibility.as_deref() == Some("restricted")) {
+                let acts = offer::to_author(request, it);
+                let detail = if acts.is_empty() { "" } else { "The secretariat has entered it in your name" }.into();
+                self.texts
+                    .push(Task { detail, ..Task::new(self.link("contributions", &it.id), it.title.clone(), acts) });
             }
         }
         Ok(())
@@ -234,6 +229,12 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
             (is_office, Act::LIAISON_RECORD),
         ],
     );
+    let has_left = request.offices.has_left();
+    more.extend(offer::when(
+        request,
+        &format!("participant={}", visitor.who()),
+        &[(has_left, Act::PARTICIPANT_RETURN)],
+    ));
     let pages = [
         (is_office, "Bring in a list", "lists"),
         (is_office, "Invitations", "invitations"),
@@ -257,7 +258,9 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
         ("Next", tasks.meetings),
         ("Drafts and texts", tasks.texts),
     ];
-    render(request.layout("My work").offering(more), visitor, &format!("You are signed in as {who}.{second}"), lists)
+    let lead =
+        format!("You are signed in as {who}{}.{second}", if has_left { ", and have left the group" } else { "" });
+    render(request.layout("My work").offering(more), visitor, &lead, lists)
 }
 
 /// The first of those lists for programs. It is anybody's to ask for, since it follows from the ledger alone.
@@ -308,8 +311,7 @@ pub(super) fn acts(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
             Vec::new(),
         )
     };
-    let here =
-        Act::all().filter(|act| !wording::needs_command(*act) && request.offices.may_begin(*act)).map(task).collect();
+    let here = Act::all().filter(|act| !wording::needs_command(*act) && request.offices.can(*act)).map(task).collect();
     let lists = vec![
         ("In these pages", here),
         ("On the command line", Act::all().filter(|act| wording::needs_command(*act)).map(task).collect()),

@@ -137,9 +137,15 @@ pub(super) fn suggest(
             ("issue", _) => Some("technical".into()),
             ("level", _) => Some("consensus".into()),
             ("decision", Shape::Table(parts)) if parts.iter().any(|part| part.name == "basis") => {
-                typed.suggest("decision.by", "group");
+                let by = match act.signing().iter().find_map(|set| request.offices.own(*set.first()?)) {
+                    Some(Capacity::Parent) => "parent",
+                    Some(Capacity::WorkingGroupLead) => "working-group",
+                    _ => "group",
+                };
+                typed.suggest("decision.by", by);
                 typed.suggest("decision.basis", "consensus");
-                next.iter().filter(|it| it.opened.is_some()).for_each(|it| typed.suggest("decision.meeting", &it.id));
+                let sitting = next.iter().filter(|it| it.opened.is_some() && by != "parent");
+                sitting.for_each(|it| typed.suggest("decision.meeting", &it.id));
                 None
             }
             _ => None,

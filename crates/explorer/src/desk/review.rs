@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use askama::Template;
 use plenary_core::{MemberKey, Moment, PartialRecord, Record, Signer};
 use plenary_input::{isolated, personal_data};
-use plenary_office::code;
+use plenary_office::{code, dates};
 use plenary_procedure::{
     preview::Unsigned,
     record::{Capacity, RecordType},
@@ -188,7 +188,7 @@ fn timing(request: &PageRequest<'_>, record: &Record, preview: &Preview) -> Opti
     let field = |name| record.body.get(name)?.as_str();
     let meeting: Meeting = request.noun(field("meeting")?).ok()?;
     let (rule, deadline) = match record.record_type.as_str() {
-        "meeting.register" => ("R23", meeting.registration?.instant.0),
+        "meeting.register" => ("R23", dates::registration_ends(request.reader, &meeting).ok()??.0),
         "contribution.submit" => ("R51", meeting.contributions.instant.0),
         _ => return None,
     };

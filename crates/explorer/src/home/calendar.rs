@@ -1,11 +1,13 @@
 //! The upcoming dates of the group.
 
 use plenary_core::Date;
+use plenary_input::timezone;
+use plenary_office::dates::registration_ends;
 use plenary_rpc::answer::DeadlineLine;
 
 use crate::{
     home::work::Work,
-    page::{Link, Paths},
+    page::{Link, PageError, PageRequest},
 };
 
 /// A date on which something ends or begins.
@@ -21,11 +23,11 @@ pub(crate) struct UpcomingDate {
     pub(crate) what: Link,
 }
 
-/// The dates from `today` on, the next one first.
-pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingDate> {
-    let mut dates = Vec::new();
+/// The dates from today on, the next one first.
+pub(crate) fn upcoming(request: &PageRequest<'_>, work: &Work) -> Result<Vec<UpcomingDate>, PageError> {
+    let (mut dates, paths, today) = (Vec::new(), &request.paths, request.today());
     if work.is_closed {
-        return dates;
+        return Ok(dates);
     }
     let mut add = |date: &str, summary, label: String, path: String| {
         let clock = date.get(11..19).map(str::to_owned);
@@ -37,6 +39,10 @@ pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingD
         add(&last_day(&meeting.contributions), "Contributions are due for", label.clone(), path.clone());
         if let Some(registration) = &meeting.registration {
             add(&last_day(registration), "Registration ends for", label.clone(), path.clone());
+        } else if let Some(ends) = registration_ends(request.reader, meeting)?
+            && let Some(local) = timezone::local(&meeting.zone, ends.0)
+        {
+            add(&format!("{local:.10}"), "Registration ends for", label.clone(), path.clone());
         }
         add(&meeting.starts, "Beginning of", label, path);
     }
@@ -57,10 +63,10 @@ pub(crate) fn upcoming(work: &Work, paths: &Paths, today: &str) -> Vec<UpcomingD
     if let Some(lifetime) = work.group.lifetime.as_ref().filter(|_| work.group.conclusion.is_none()) {
         add(&lifetime.last, "Last day of", "the group's lifetime".into(), paths.page("group"));
     }
-    let today = today.get(..10).unwrap_or(today);
+    let today = today.get(..10).unwrap_or(&today);
     dates.retain(|coming| today <= coming.date.as_str());
     dates.sort();
-    dates
+    Ok(dates)
 }
 
 /// The last day that is in time: what is due before a day is late on it.

@@ -75,7 +75,7 @@ fn of_interest(
     let kinds: [&dyn Fn(&state::Contribution) -> bool; 3] = [
         // One that is held becomes late at the next meeting.
         &|it| matches!(it.standing, Standing::Late | Standing::Admitted | Standing::Held),
-        &|it| is_open(it) && it.author.as_ref().is_some_and(|pid| offices.is(pid.0.as_name().as_str())),
+        &|it| is_open(it) && it.author.as_ref().is_some_and(|pid| offices.is_or_was(pid.0.as_name().as_str())),
         &|it| is_open(it) && it.visibility == Some(Visibility::Restricted) && offices.who().is_some(),
     ];
     for is_of_kind in kinds {

@@ -90,7 +90,13 @@ impl Schedule {
         }
         let mut is_contradictory = false;
         for (what, summary) in [("contributions", "Contributions are due"), ("registration", "Registration ends")] {
-            let Some(notice) = find(what, "notice") else { continue };
+            let Some(notice) = find(what, "notice") else {
+                // Where the notice is silent, the terms judge.
+                let Some(terms) = find(what, "terms") else { continue };
+                let date = Date::parse(&terms.date)?;
+                dates.push(Due { source: clause(terms), stands: stands(date, terms.is_past), ..own(date, summary) });
+                continue;
+            };
             let date = Date::parse(&notice.date)?;
             let mut due = Due { stands: stands(date, notice.is_past), ..own(date, summary) };
             // A notice may ask for more than the terms do, and contradicts them only where it asks for less.

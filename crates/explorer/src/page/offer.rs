@@ -2,14 +2,16 @@
 
 use plenary_procedure::{
     record::{Capacity, RecordType as Act},
-    state::{Mode, Registration},
+    state::{self, IdentityField, Mode, Registration},
 };
 use plenary_rpc::{
-    answer::{CallLine, Contribution, Deliverable, Meeting, ObjectionLine, Record},
+    answer::{Contribution, Liaison, Meeting, Participant, Record},
     reader::is_voidable,
 };
 
 use crate::page::{Link, PageRequest};
+
+pub(crate) mod deliverable;
 
 /// The acts whose conditions hold.
 pub(crate) fn when(request: &PageRequest<'_>, query: &str, acts: &[(bool, Act)]) -> Vec<Link> {
@@ -31,11 +33,11 @@ pub(crate) fn of_meeting(request: &PageRequest<'_>, meeting: &Meeting) -> Vec<Li
         (is_on && registration(request, &meeting.id, None).is_some(), Act::MEETING_UNREGISTER),
         (is_on, Act::CONTRIBUTION_SUBMIT),
         (is_on, Act::AGENDA_PUBLISH),
-        (is_on && !has_begun, Act::MEETING_AMEND),
+        (is_on, Act::MEETING_AMEND),
         (is_on && !has_begun, Act::MEETING_CANCEL),
         (is_on && !has_begun, Act::MEETING_OPEN),
         (is_on && has_begun, Act::IPR_CALL),
-        (is_on && has_begun, Act::DECISION_RECORD),
+        (is_on && has_begun && is_approved != Some(true), Act::DECISION_RECORD),
         (is_on && has_begun, Act::MEETING_CLOSE),
         (has_begun, Act::ATTENDANCE_SEAL),
         (has_begun && is_approved != Some(true), Act::REPORT_SUBMIT),
@@ -49,72 +51,89 @@ pub(crate) fn of_meeting(request: &PageRequest<'_>, meeting: &Meeting) -> Vec<Li
 }
 
 pub(crate) fn of_contribution(request: &PageRequest<'_>, it: &Contribution) -> Vec<Link> {
-    let (offices, is_open) = (&request.offices, it.disposal.is_none() && it.standing != "withdrawn");
-    let is_own =
-        it.author.as_ref().is_some_and(|author| offices.is(author)) || offices.holds(Capacity::Secretariat, "");
+    let (is_open, is) = (it.disposal.is_none() && it.standing != "withdrawn", |standing| it.standing == standing);
+    let is_own = is_author(request, it) || request.offices.holds(Capacity::Secretariat, "");
+    let meeting = request.state::<state::Meeting>(&format!("meeting/{}", it.meeting));
+    let is_over = meeting.as_ref().is_some_and(|it| it.closed.is_some());
+    // What came for a cancelled meeting is dealt with by the next one.
+    let has_begun = meeting.is_some_and(|it| it.opened.is_some() || it.cancelled.is_some());
     let acts = [
         (is_open && is_own, Act::CONTRIBUTION_REVISE),
-        (is_open && is_own, Act::CONTRIBUTION_WITHDRAW),
-        (it.standing == "late", Act::CONTRIBUTION_LATE_ADMIT),
-        (it.standing == "admitted", Act::CONTRIBUTION_LATE_DECIDE),
-        (is_open, Act::CONTRIBUTION_DISPOSE),
+        (is_open && is_own && !(is("accepted") || (is("on-time") && is_over)), Act::CONTRIBUTION_WITHDRAW),
+        (is("late"), Act::CONTRIBUTION_LATE_ADMIT),
+        (is("admitted") && is_sitting(request, &it.meeting), Act::CONTRIBUTION_LATE_DECIDE),
+        (is_open && has_begun && (is("on-time") || is("accepted")), Act::CONTRIBUTION_DISPOSE),
+    ];
+    [to_author(request, it), when(request, &format!("contribution={}", it.id), &acts)].concat()
+}
+
+/// What its author says of a contribution that the secretariat has entered (R69).
+pub(crate) fn to_author(request: &PageRequest<'_>, it: &Contribution) -> Vec<Link> {
+    let is = |word| is_author(request, it) && it.word == word;
+    let acts = [
+        (is("secretariat") || is("disputed"), Act::CONTRIBUTION_CONFIRM),
+        (is("secretariat"), Act::CONTRIBUTION_DISPUTE),
     ];
     when(request, &format!("contribution={}", it.id), &acts)
 }
 
-pub(crate) fn of_participant(request: &PageRequest<'_>, pid: &str) -> Vec<Link> {
-    let is_own = request.offices.is(pid) || request.offices.holds(Capacity::Secretariat, "");
-    when(
-        request,
-        &format!("who={pid}&participant={pid}"),
-        &[
-            (true, Act::ROLE_APPOINT),
-            (is_own, Act::PARTICIPANT_RECTIFY),
-            (true, Act::KEY_RECOVER),
-            (request.offices.is(pid) || request.offices.holds(Capacity::PrivacyOfficer, ""), Act::ERASURE_REQUEST),
-        ],
-    )
+pub(crate) fn is_author(request: &PageRequest<'_>, it: &Contribution) -> bool {
+    it.author.as_ref().is_some_and(|author| request.offices.is_or_was(author))
 }
 
-/// The answers to a call, while it is open.
-pub(crate) fn answers(request: &PageRequest<'_>, call: &CallLine) -> Vec<Link> {
-    let is_open = call.standing == "open" && request.now() <= call.closes.0;
-    let answer = |label: &str, value: &str, act| {
-        let link = when(request, &format!("call={}{value}", call.id), &[(is_open, act)]).pop()?;
-        Some(Link { label: label.to_owned(), ..link })
+/// Whether a meeting is opened, and not closed yet.
+pub(crate) fn is_sitting(request: &PageRequest<'_>, meeting: &str) -> bool {
+    let meeting = request.state::<state::Meeting>(&format!("meeting/{meeting}"));
+    meeting.is_some_and(|it| it.opened.is_some() && it.closed.is_none())
+}
+
+pub(crate) fn of_liaison(request: &PageRequest<'_>, it: &Liaison) -> Vec<Link> {
+    let is = |standing| it.standing == standing;
+    let acts = [
+        (is("draft") && approves(request, it), Act::LIAISON_APPROVE),
+        (is("approved"), Act::LIAISON_SEND),
+        (is("open") && it.direction == "in", Act::LIAISON_DRAFT),
+        (is("open"), Act::LIAISON_CLOSE),
+    ];
+    let (query, unsent) =
+        (format!("liaison={0}&reply_to={0}", it.id), [(is("draft") || is("approved"), Act::LIAISON_CLOSE)]);
+    [when(request, &query, &acts), when(request, &format!("{query}&outcome=dropped"), &unsent)].concat()
+}
+
+/// Whether the visitor decides on a liaison statement.
+pub(crate) fn approves(request: &PageRequest<'_>, it: &Liaison) -> bool {
+    decides(request, |who| {
+        let statement = request.state::<state::Liaison>(&format!("liaison/{}", it.id));
+        statement.iter().flat_map(|it| &it.interests).any(|it| it.who.0.as_str() == who)
+    })
+}
+
+/// Whether a decision is the visitor's: a chair's, and a vice-chair's where a chair has an interest (R16, R104).
+///
+/// A chair who has one is still asked, since the refusal says who stands in.
+fn decides(request: &PageRequest<'_>, has_interest: impl Fn(&str) -> bool) -> bool {
+    let is_barred = |(_, who): (Capacity, &str)| {
+        let person = request.state::<state::Participant>(&format!("participant/{who}"));
+        has_interest(who) || person.iter().flat_map(|it| &it.merged).any(|earlier| has_interest(&earlier.to_string()))
     };
-    let positions =
-        [answer("Support", "&value=support", Act::POSITION), answer("Abstain", "&value=abstain", Act::POSITION)];
-    positions.into_iter().chain([answer("Object", "", Act::OBJECTION_RAISE)]).flatten().collect()
+    let (offices, chairs) = (&request.offices, || request.offices.holders(Capacity::Chair));
+    offices.own(Capacity::Chair).is_some()
+        || (offices.own(Capacity::ViceChair).is_some() && (chairs().next().is_none() || chairs().any(is_barred)))
 }
 
-pub(crate) fn of_objection(request: &PageRequest<'_>, it: &ObjectionLine) -> Vec<Link> {
-    let is_open = it.standing == "raised";
-    let is_own = request.offices.is(&it.by) || request.offices.holds(Capacity::Delegate, &it.by);
+pub(crate) fn of_participant(request: &PageRequest<'_>, it: &Participant) -> Vec<Link> {
+    let (offices, is_current) = (&request.offices, it.merged_into.is_none());
+    let is_erased = it.erasure.as_ref().is_some_and(|it| it.fields.len() == IdentityField::ALL.len());
+    let may_erase = offices.is_or_was(&it.id) || offices.holds(Capacity::PrivacyOfficer, "");
+    let is_own = offices.is(&it.id) || offices.holds(Capacity::Secretariat, "");
     let acts = [
-        (is_open, Act::OBJECTION_RESPOND),
-        (is_open && is_own, Act::OBJECTION_WITHDRAW),
-        (is_open && !is_own, Act::OBJECTION_DISPOSE),
+        (offices.is(&it.id) && it.left.is_some(), Act::PARTICIPANT_RETURN),
+        (is_current && it.left.is_none(), Act::ROLE_APPOINT),
+        (is_current && is_own && !is_erased, Act::PARTICIPANT_RECTIFY),
+        (is_current, Act::KEY_RECOVER),
+        (may_erase && !is_erased, Act::ERASURE_REQUEST),
     ];
-    let named = |link: Link| Link { label: format!("{} {}", link.label, it.id), ..link };
-    when(request, &format!("objection={}", it.id), &acts).into_iter().map(named).collect()
-}
-
-pub(crate) fn of_deliverable(request: &PageRequest<'_>, it: &Deliverable) -> Vec<Link> {
-    let is_draft = ["adopted", "drafting", "stable", "returned"].contains(&it.standing.as_str());
-    let acts = [
-        (is_draft && request.offices.holds(Capacity::Editor, &it.id), Act::BASELINE_PUBLISH),
-        (it.standing == "stable", Act::CALL_OPEN),
-        (it.standing == "approved", Act::TRANSMIT),
-    ];
-    let mut links = when(request, &format!("deliverable={0}&deliverables={0}", it.id), &acts);
-    if let Some(call) = &it.call {
-        let leads = call.standing == "open" && request.offices.holds(Capacity::Chair, "");
-        let acts = [(leads, Act::IPR_CALL), (leads, Act::CALL_CLOSE), (call.standing == "closed", Act::DETERMINE)];
-        links.extend(answers(request, call).into_iter().chain(when(request, &format!("call={}", call.id), &acts)));
-    }
-    links.extend(it.objections.iter().flat_map(|objection| of_objection(request, objection)));
-    links
+    when(request, &format!("who={0}&participant={0}", it.id), &acts)
 }
 
 /// What the visitor can do about a slip in a record; `reason` is why it would be taken back.
@@ -128,7 +147,9 @@ pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str
         _ => line.number.as_deref().or_else(|| field("number")).or_else(|| field("id")),
     };
     let begun = line.subjects.iter().find(|subject| subject.rsplit('/').next() == part);
-    let Some(subject) = begun.or_else(|| line.subjects.first()).filter(|_| !request.is_void(line)) else {
+    // The forms of these pages make records of their own group.
+    let is_here = line.group.is_none() || line.group.as_ref() == request.group.as_ref().map(|group| &group.id);
+    let Some(subject) = begun.or_else(|| line.subjects.first()).filter(|_| is_here && !request.is_void(line)) else {
         return Vec::new();
     };
     let pairs = [
@@ -139,7 +160,8 @@ pub(crate) fn of_record(request: &PageRequest<'_>, record: &Record, reason: &str
     ]
     .map(|(name, value)| (name, value.to_owned()));
     let acts = [
-        (begun.is_some() && field("title").is_some(), Act::TITLE_CORRECT),
+        // The ledger keeps the title of a circular in its record alone.
+        (begun.is_some() && field("title").is_some() && line.record_type != "circular.publish", Act::TITLE_CORRECT),
         (is_own, Act::RECORD_CORRECT),
         (is_own && is_voidable(&line.record_type), Act::RECORD_VOID),
     ];

@@ -30,7 +30,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let page = ParticipantPage {
         layout: request
             .layout(&format!("Participant {}", request.paths.person(id)))
-            .offering(offer::of_participant(request, id)),
+            .offering(offer::of_participant(request, &participant)),
         organization: participant.organization.as_ref().map(|id| names.link(id, &request.paths)),
         roles: roles(request, id)?,
         contributions: Excerpt::of(&subject, request)?,

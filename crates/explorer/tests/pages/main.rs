@@ -5,8 +5,11 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, reason = "a failing test may panic")]
 
 mod agreement;
+mod form;
 mod hostile;
 mod large;
+mod member;
+mod offers;
 mod tables;
 mod unusual;
 

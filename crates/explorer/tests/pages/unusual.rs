@@ -48,6 +48,13 @@ async fn a_deadline_before_a_day_ends_on_the_day_before() {
 }
 
 #[tokio::test]
+async fn where_a_notice_sets_no_day_for_registering_the_terms_do() {
+    let case = Case::after("use founding\n2017-06-07 meeting.announce tsb -registration");
+    says(&case, "/", &["10 Oct 2017 Registration ends"]).await;
+    says(&case, "/meetings/1", &["10 Oct 2017 Registration ends Terms of reference (2017) In 125 days"]).await;
+}
+
+#[tokio::test]
 async fn nothing_is_due_for_a_cancelled_meeting() {
     let case = Case::after("use founding\n2017-06-07 meeting.announce tsb\n2017-10-01 meeting.cancel chair+tsb");
     says(&case, "/meetings/1", &["Contributions are due", "Cancelled", "not In 4 days", "not In 16 days"]).await;

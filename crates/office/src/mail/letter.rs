@@ -6,6 +6,7 @@ use plenary_procedure::record::RecordType as Act;
 use plenary_rpc::{
     answer::{Deliverable, Group, Meeting},
     challenge::Requester,
+    json::Time,
     reader::Params,
 };
 use serde_json::Value;
@@ -156,7 +157,8 @@ impl Writer<'_> {
                 if reader.state::<plenary_procedure::state::Meeting>(&format!("{group}/meeting/{id}"))?.is_none() {
                     return Ok(None);
                 }
-                (format!("Meeting {id}"), meeting(&reader.noun(&format!("{group}/{id}"))?, &pages))
+                let it: Meeting = reader.noun(&format!("{group}/{id}"))?;
+                (format!("Meeting {id}"), meeting(&it, dates::registration_ends(reader, &it)?, &pages))
             }
             Topic::Calls | Topic::Objections => {
                 let number = ["objection", "call", "deliverable"].into_iter().find_map(field).unwrap_or_default();
@@ -211,7 +213,7 @@ impl Writer<'_> {
     }
 }
 
-fn meeting(it: &Meeting, pages: &str) -> String {
+fn meeting(it: &Meeting, registration: Option<Time>, pages: &str) -> String {
     let mut lines = vec![
         it.title.clone(),
         format!("Begins: {}", local(&it.zone, it.starts_at.0)),
@@ -221,9 +223,53 @@ fn meeting(it: &Meeting, pages: &str) -> String {
     if it.cancelled.is_none() {
         lines.push(format!("Taking part: {}", it.participation.replace("both", "on-site or remote")));
         lines.push(format!("Contributions until: {}", local(&it.zone, it.contributions.instant.0)));
-        lines.extend(
-            it.registration.as_ref().map(|due| format!("Registration until: {}", local(&it.zone, due.instant.0))),
-        );
+        lines.extend(registration.map(|due| format!("Registration until: {}", local(&it.zone, due.0))));
     }
     format!("{}\n\n{pages}/meetings/{}\n\nFor your calendar:\n{pages}/calendar.ics\n", lines.join("\n"), it.id)
+}
+
+#[cfg(test)]
+mod tests {
+    use plenary_procedure::values::Text;
+    use plenary_rpc::view::View as _;
+    use plenary_tests::tables::{cases::Case, rows::who};
+
+    use super::*;
+    use crate::Settings;
+
+    /// What Anna is told of an event.
+    fn told(case: &Case, event: &Event) -> Option<String> {
+        let settings = Settings {
+            folder: "".into(),
+            origin: "https://ledger.example".into(),
+            sites: [].into(),
+            organization: None,
+            shared_with: None,
+            sends_mail: true,
+        };
+        let to = Requester::parse(&format!("fg-dlt/{}", who("anna"))).unwrap();
+        Letter::of_event(&Office::new(case.node.clone(), None, settings), &to, event).unwrap().map(|(_, it)| it.text)
+    }
+
+    #[test]
+    fn a_notice_names_the_day_for_registering_that_the_terms_set() {
+        let case = Case::after("use founding\n2017-06-07 meeting.announce tsb -registration");
+        let text = told(&case, &Event::Recorded(case.node.record_index(&case.record).unwrap().unwrap())).unwrap();
+        assert!(text.contains("Registration until: 2017-10-10"), "{text}");
+    }
+
+    #[test]
+    fn nobody_is_reminded_of_what_the_ledger_would_refuse() {
+        let due = Moment::parse("2018-03-01T12:00:00Z").unwrap();
+        let (case, near) = (Case::after("use suspensions"), Event::Near("call/D1.1-C1".into(), Text(due)));
+        for (rows, is_told) in [
+            ("2018-02-27 circular.publish tsb", true),
+            ("2018-02-27 position anna", false),
+            ("2018-02-27 call.suspend chair", false),
+            ("2018-02-27 ruleset tsag edition=2018 supersedes=id:ruleset", false),
+            ("2018-02-10 group.close tsag\n2018-02-27 key.revoke ben who=who:ben key=key:ben", false),
+        ] {
+            assert_eq!(told(&case.then(rows), &near).is_some(), is_told, "{rows}");
+        }
+    }
 }

@@ -111,6 +111,13 @@ pub struct Deliverable {
 
 named!(Deliverable, "deliverable_list", "deliverable_get");
 
+impl Deliverable {
+    /// Whether its call was opened under another rule set than the one in force, and can only be ended (R04).
+    pub fn has_outdated_call(&self) -> bool {
+        self.in_the_way.iter().any(|it| it.reason == "ruleset_changed")
+    }
+}
+
 /// A call on a deliverable's text.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CallLine {
