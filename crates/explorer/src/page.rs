@@ -1,6 +1,7 @@
 //! What the pages share: their address, their layout, and how they read the ledger and write values.
 
 pub(crate) mod address;
+pub(crate) mod affiliation;
 pub(crate) mod crowd;
 pub(crate) mod error;
 pub(crate) mod error_page;

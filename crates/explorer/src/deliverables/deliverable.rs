@@ -52,7 +52,7 @@ struct State {
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let lifecycle = Lifecycle::read(request, id)?;
     let timeline: Page<RecordLine> = request.part("deliverable_getTimeline", request.of_id(id))?;
-    let objections = objection::all(&lifecycle, request);
+    let objections = objection::all(&lifecycle, request)?;
     let call = lifecycle.deliverable.call.as_ref();
     let positions = call.map(|call| Positions::read(request, &lifecycle, call)).transpose()?;
     let page = DeliverablePage {

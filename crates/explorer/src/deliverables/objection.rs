@@ -1,5 +1,6 @@
 //! An objection: its author, its subject, and its outcome.
 
+use plenary_core::Moment;
 use plenary_rpc::answer::{ObjectionLine, Record};
 
 use crate::{
@@ -7,7 +8,7 @@ use crate::{
         lifecycle::{Event, Lifecycle, text},
         speaker::Speaker,
     },
-    page::{PageRequest, format},
+    page::{PageError, PageRequest, format},
 };
 
 /// An objection.
@@ -71,13 +72,26 @@ pub(crate) fn answered(answers: u64) -> String {
 }
 
 /// Every objection ever raised against a deliverable, the oldest first.
-pub(crate) fn all(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Vec<Objection> {
+pub(crate) fn all(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Vec<Objection>, PageError> {
     lifecycle.deliverable.objections.iter().map(|line| read(line, lifecycle, request)).collect()
 }
 
-fn read(line: &ObjectionLine, lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Objection {
+/// Who has raised it, with their organisation of that time.
+pub(crate) fn author(
+    line: &ObjectionLine,
+    lifecycle: &Lifecycle,
+    request: &PageRequest<'_>,
+) -> Result<Speaker, PageError> {
+    Speaker::at(&line.by, raising(line, lifecycle).map_or(Moment::LAST, |record| record.line.time.0), request)
+}
+
+fn raising<'a>(line: &ObjectionLine, lifecycle: &'a Lifecycle) -> Option<&'a Record> {
+    lifecycle.of_type("objection.raise").find(|record| record.line.number.as_ref() == Some(&line.id))
+}
+
+fn read(line: &ObjectionLine, lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Objection, PageError> {
     let is_it = |record: &&Record| text(record, "objection") == line.id;
-    let raised = lifecycle.of_type("objection.raise").find(|record| record.line.number.as_ref() == Some(&line.id));
+    let raised = raising(line, lifecycle);
     let withdrawn = lifecycle.of_type("objection.withdraw").rfind(is_it);
     let disposed = lifecycle.of_type("objection.dispose").rfind(is_it);
     let clause = raised.map(|record| text(record, "clause")).filter(|clause| !clause.is_empty());
@@ -88,14 +102,14 @@ fn read(line: &ObjectionLine, lifecycle: &Lifecycle, request: &PageRequest<'_>) 
         // What a change had resolved is open again once the old text is back.
         _ => disposed.filter(|_| !is_open(line)),
     };
-    Objection {
+    Ok(Objection {
         id: line.id.clone(),
-        by: Speaker::of(&line.by, request),
+        by: author(line, lifecycle, request)?,
         summary: clause.map_or_else(|| issue.clone(), |clause| format!("{issue}, against {}", part(clause))),
         raised: raised.map(Event::of),
         answered: answered(line.responses.0),
         ending,
         tone,
         ended: ended.map(Event::of),
-    }
+    })
 }

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_procedure::state::{Participant, PositionState};
+use plenary_procedure::state::{Leave, Participant, PositionState};
 use plenary_rpc::{
     answer::{CallLine, PositionLine, Registrant},
     json::{Hash, Number},
@@ -68,8 +68,9 @@ impl Positions {
             positions.insert(line.by.clone(), Position { text, ..Position::of(&line, request) });
         }
         for line in lifecycle.deliverable.objections.iter().filter(|objection| objection.call == call.id) {
+            let speaker = objection::author(line, lifecycle, request)?;
             let position = positions.entry(line.by.clone()).or_insert_with(|| Position {
-                speaker: Speaker::of(&line.by, request),
+                speaker,
                 value: "Objection withdrawn".to_owned(),
                 tone: "quiet",
                 remarks: Vec::new(),
@@ -103,7 +104,8 @@ impl Position {
             0 | 1 => Vec::new(),
             times => vec![format!("stated {times} times; the last one stands")],
         };
-        Self { speaker: Speaker::of(&line.by, request), value, tone, remarks, text: None, rank }
+        let speaker = Speaker::within(&line.by, line.organization.as_deref(), request);
+        Self { speaker, value, tone, remarks, text: None, rank }
     }
 }
 
@@ -143,7 +145,11 @@ fn silent(
     } else {
         let opened = lifecycle.of_type("call.open").next_back().map(|record| record.line.time.0);
         let was_there = |it: &Participant| it.keys.periods().first().is_some_and(|key| Some(key.from.0) <= opened);
-        asked.retain(|(_, it)| it.merged_into.is_none() && was_there(it));
+        let was_away = |pid: &str| {
+            let leave = request.state::<Leave>(&format!("participant/{pid}/leave"));
+            leave.is_some_and(|it| Some(it.left.0) <= opened && it.returned.is_none_or(|back| opened < Some(back.0)))
+        };
+        asked.retain(|(pid, it)| it.merged_into.is_none() && was_there(it) && !was_away(pid));
     }
     if asked.is_empty() {
         return Ok(None);
@@ -152,6 +158,6 @@ fn silent(
     asked.retain(|(pid, it)| {
         !spoke.contains(pid.as_str()) && it.organization.as_ref().is_none_or(|own| !spoke.contains(own.0.as_str()))
     });
-    let shown = asked.iter().take(limits::PEOPLE_SHOWN).map(|(pid, _)| Speaker::of(pid, request)).collect();
-    Ok(Some(Silent { count: asked.len(), shown }))
+    let shown = asked.iter().take(limits::PEOPLE_SHOWN).map(|(pid, _)| Speaker::at(pid, call.closes.0, request));
+    Ok(Some(Silent { count: asked.len(), shown: shown.collect::<Result<_, _>>()? }))
 }

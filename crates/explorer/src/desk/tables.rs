@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 use crate::{
     desk::{completion::LIST_BYTES_MAX, reply::Reply, sent::Sent},
     limits,
-    page::{Layout, Names, PageError, PageRequest, Visitor, filters, format, request::params},
+    page::{Layout, Names, PageError, PageRequest, Visitor, affiliation, filters, format, request::params},
 };
 
 const OF_PERSON: [&str; 7] = ["Name", "E-mail", "Affiliation", "Organisation", "Country", "Category", "Pid"];
@@ -117,7 +117,12 @@ impl Lists<'_> {
 
     fn registrations(&self, meeting: &str) -> Result<Vec<Row>, PageError> {
         let all = self.read::<Registrant>("meeting_listParticipants", self.request.of_id(meeting))?;
-        all.iter().map(|it| Ok(self.person(self.request.noun(&it.participant)?, &it.mode))).collect()
+        let meeting = self.request.noun(meeting)?;
+        let row = |it: &Registrant| {
+            let organization = affiliation::at_meeting(self.request, &it.participant, &meeting)?;
+            Ok(self.person(Participant { organization, ..self.request.noun(&it.participant)? }, &it.mode))
+        };
+        all.iter().map(row).collect()
     }
 
     /// A list that a record names, as it was then, with the names of who is enrolled out of the vault.

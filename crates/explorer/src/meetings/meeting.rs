@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
-use plenary_procedure::state::Participant;
 use plenary_rpc::answer::{Action, Decision, Document, DueDate, Meeting, Page, Record, RecordLine, Registrant};
 
 use crate::{
     contributions::Excerpt,
     limits,
     meetings::schedule::Schedule,
-    page::{Finding, Layout, Link, PageError, PageRequest, RecordRow, filters, format, offer, request::params},
+    page::{
+        Finding, Layout, Link, PageError, PageRequest, RecordRow, affiliation, filters, format, offer, request::params,
+    },
 };
 
 #[derive(Template)]
@@ -52,7 +53,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
         findings: notice.as_ref().map_or_default(findings),
         contributions: Excerpt::of(&subject, request)?,
-        present: present(request, registered.items),
+        present: present(request, &meeting, registered.items)?,
         has_more_present: registered.is_truncated,
         documents: request.all::<Document>()?.items.into_iter().filter(|document| document.meeting == id).collect(),
         decisions: request.all::<Decision>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
@@ -64,12 +65,15 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     Ok(page.render()?)
 }
 
-/// The registered participants, by organisation.
-fn present(request: &PageRequest<'_>, registrants: Vec<Registrant>) -> Vec<Present> {
+/// The registered participants, by the organisations that they had until the meeting was closed.
+fn present(
+    request: &PageRequest<'_>,
+    meeting: &Meeting,
+    registrants: Vec<Registrant>,
+) -> Result<Vec<Present>, PageError> {
     let mut groups: BTreeMap<Option<String>, Vec<(Link, String)>> = BTreeMap::new();
     for registrant in registrants {
-        let person = request.state::<Participant>(&format!("participant/{}", registrant.participant));
-        let organization = person.and_then(|it| it.organization).map(|id| id.to_string());
+        let organization = affiliation::at_meeting(request, &registrant.participant, meeting)?;
         let link = Link {
             label: request.paths.person(&registrant.participant),
             path: request.paths.to("participants", &registrant.participant),
@@ -77,5 +81,5 @@ fn present(request: &PageRequest<'_>, registrants: Vec<Registrant>) -> Vec<Prese
         groups.entry(organization).or_default().push((link, format::plain(&registrant.mode)));
     }
     let link = |id: String| request.names().link(&id, &request.paths);
-    groups.into_iter().map(|(id, people)| Present { organization: id.map(link), people }).collect()
+    Ok(groups.into_iter().map(|(id, people)| Present { organization: id.map(link), people }).collect())
 }

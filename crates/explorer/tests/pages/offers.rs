@@ -286,6 +286,20 @@ async fn a_refusal_of_a_field_is_said_at_that_field() {
 }
 
 #[tokio::test]
+async fn the_list_of_a_past_meeting_has_the_organisations_of_its_time() {
+    let case = Case::after(
+        "use redactions
+        2017-10-01 meeting.register anna
+        2017-10-17 meeting.open chair
+        2017-10-18 affiliation.change anna since=2017-10-18
+        2017-10-19 meeting.close chair
+        2018-01-01 affiliation.change anna organization=caict",
+    );
+    let list = reads(&case, ("tsb", "/lists/registrations/1")).await;
+    assert!(list.contains("Swisscom") && !list.contains("CAICT"), "{list}");
+}
+
+#[tokio::test]
 async fn a_registration_is_late_by_the_terms_where_the_notice_sets_no_day() {
     let case = Case::after("use founding\n2017-06-07 meeting.announce tsb -registration");
     assert!(reads(&case, ("anna", "/me")).await.contains("Until 10 October 2017, 23:59:59"));

@@ -262,6 +262,41 @@ async fn an_objection_that_is_open_again_has_not_ended() {
 }
 
 #[tokio::test]
+async fn what_somebody_did_before_they_moved_is_not_their_later_employers() {
+    let moves = "2018-03-05 affiliation.change anna\n2018-03-06 key.rotate anna+anna/new-key~anna2";
+    let attended = "2018-02-02 meeting.register anna\n2018-02-03 meeting.open chair\n2018-02-04 meeting.close chair";
+    for (rows, path) in [
+        ("2018-02-02 position anna", "/deliverables/D1.1"),
+        ("2018-02-02 objection.raise anna", "/deliverables/D1.1"),
+        ("2018-02-02 position ben", "/deliverables/D1.1"),
+        (attended, "/meetings/1"),
+    ] {
+        let case = Case::after("use suspensions").then(rows);
+        let employers = async |case: &Case| {
+            let links = page(case, path).await.links;
+            links.into_iter().filter(|link| link.starts_with("/organisations/")).collect::<Vec<_>>()
+        };
+        let before = employers(&case).await;
+        assert!(before.contains(&"/organisations/caict".to_owned()), "{rows}: {before:?}");
+        assert_eq!(employers(&case.then(moves)).await, before, "{rows}");
+    }
+}
+
+#[tokio::test]
+async fn who_had_left_was_not_asked() {
+    let call = "2018-02-01 call.open chair";
+    let stable = Case::after("use calls");
+    let own = format!("/participants/{}", who("ben"));
+    for (rows, is_asked) in [
+        (call.to_owned(), true),
+        (format!("2018-01-20 participant.leave ben participant=who:ben\n{call}"), false),
+        (format!("{call}\n2018-02-02 participant.leave ben participant=who:ben"), true),
+    ] {
+        assert_eq!(page(&stable.then(&rows), "/deliverables/D1.1").await.links.contains(&own), is_asked, "{rows}");
+    }
+}
+
+#[tokio::test]
 async fn a_related_organisation_need_not_be_on_record() {
     let case = Case::after("use founding\n2017-05-07 organization.register tsb id=ntt related=list:caict,org-1");
     let markup = page(&case, "/organisations/ntt").await;
