@@ -1,8 +1,15 @@
 //! Commands where things did not go the usual way; each ledger is made by rows as in `tests/rules`.
 
 use plenary_cli::exit::Exit;
+use plenary_core::MemberKey;
 use plenary_procedure::values::document::manifest;
-use plenary_tests::tables::{cases::Case, rows::document};
+use plenary_tests::{
+    keys::secret,
+    tables::{
+        cases::Case,
+        rows::{document, who},
+    },
+};
 use serde_json::Value;
 
 use crate::desk::{Desk, october, serve};
@@ -80,4 +87,43 @@ fn what_was_voided_is_not_said_never_to_have_been() {
     let case = Case::after("use rescissions").then(void);
     let said = Desk::new(&serve(&case.node), october).fails("contribution show DLT-I-001", Exit::NotFound);
     assert!(said.contains(&format!("it was voided by record {}", case.record)), "{said}");
+}
+
+fn exported(case: &Case, what: &str) -> String {
+    Desk::new(&serve(&case.node), october).must(&format!("export {what} --anchor {}", case.node.id())).data
+}
+
+#[test]
+fn what_somebody_did_before_they_moved_is_not_their_later_employers() {
+    let case = Case::after("use suspensions\n2018-02-02 position anna\n2018-02-03 affiliation.change anna");
+    let graph: Value =
+        serde_json::from_str(&exported(&case.then("2018-02-04 position anna value=abstain"), "prov")).unwrap();
+    let of = |name: &str| -> Vec<String> {
+        let all = graph["actedOnBehalfOf"].as_object().unwrap().values();
+        let own = all.filter(|it| it["prov:delegate"] == format!("ledger:fg-dlt/participant/{}", who(name)));
+        let act = |it: &Value| {
+            Some(graph["activity"][it["prov:activity"].as_str()?]["prov:startTime"].as_str()?[..10].to_owned())
+        };
+        let mut found: Vec<String> = own
+            .map(|it| format!("{} {}", act(it).unwrap_or_default(), it["prov:responsible"].as_str().unwrap()))
+            .collect();
+        found.sort();
+        found
+    };
+    let later = ["2018-02-03 ledger:organization/swisscom", "2018-02-04 ledger:organization/swisscom"];
+    assert_eq!(of("anna"), [&["2018-02-02 ledger:organization/caict"], &later[..]].concat());
+    // Who has stayed acts for their organisation throughout.
+    assert_eq!(of("chair"), [" ledger:organization/swisscom"]);
+}
+
+/// A spare key signs for its organisation when the other one is replaced.
+#[test]
+fn spare_keys_are_among_the_signers() {
+    let replace =
+        "key.replace tsb/organization+tsag+tsb/new-key~tsb2+tsb/new-spare~safe who=tsb key=key:tsb2 spare=key:safe";
+    let case = Case::after(&format!("use founding\n2018-02-05 {replace}\n2018-02-20 {replace}"));
+    let line =
+        format!("tsb namespaces=\"plenary-record\",valid-after=\"20180221120000Z\" {}", MemberKey::of(&secret("safe")));
+    let signers = exported(&case, "signers");
+    assert!(signers.lines().any(|it| it == line), "{signers}");
 }

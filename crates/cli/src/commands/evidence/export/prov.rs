@@ -4,6 +4,7 @@
 //! | --- | --- |
 //! | activity | a record: `ledger:entry/18` |
 //! | agent | who signed it, in a role |
+//! | delegation | a person acts for the organisation that the ledger has for them at that record |
 //! | entity | a subject, what it was after each record (`ledger:fg-dlt/deliverable/D1.1@18`), and each document |
 //! | generation, derivation | a record makes what its subjects are next, and first names a document |
 //! | usage | a record names a document that an earlier one has named |
@@ -12,8 +13,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_core::{Digest, Genesis, Name, Object, Signer, Subject, note};
-use plenary_procedure::{record::Capacity, state::SubjectState, values::Pid};
+use plenary_core::{Digest, Genesis, Name, Object, Record, Signer, Subject, note};
+use plenary_procedure::{
+    record::{Capacity, RecordType as Act},
+    values::Pid,
+};
 use serde_json::{Value, json};
 
 use super::Checked;
@@ -35,6 +39,8 @@ struct Graph {
     /// What each subject was after the last record about it.
     latest: BTreeMap<Subject, String>,
     documents: BTreeSet<String>,
+    /// The organisation of each person so far, if they have one.
+    employers: BTreeMap<String, Option<String>>,
 }
 
 impl Graph {
@@ -49,7 +55,11 @@ impl Graph {
             statements: BTreeMap::new(),
             latest: BTreeMap::new(),
             documents: BTreeSet::new(),
+            employers: BTreeMap::new(),
         };
+        let records = checked.records.values().map(|(file, _)| file.record());
+        let moves = records.filter(|record| record.record_type == Act::AFFILIATION_CHANGE.as_str());
+        let moved: BTreeSet<String> = moves.filter_map(affiliated).collect();
         for (index, (file, outcome)) in &checked.records {
             let record = file.record();
             let (act, at) = (format!("ledger:entry/{index}"), record.at.to_string());
@@ -61,8 +71,13 @@ impl Graph {
                 facts.insert("plenary:number".to_owned(), number.as_str().into());
             }
             graph.state("activity", &act, facts);
+            if let Some(person) = affiliated(record) {
+                graph
+                    .employers
+                    .insert(person, record.body.get("organization").and_then(|it| Some(it.as_str()?.into())));
+            }
             for signer in &record.signers {
-                let agent = graph.agent(signer, record.group.as_ref(), &checked.states);
+                let agent = graph.agent(signer, record.group.as_ref(), (&act, &moved));
                 let role = name(&format!("plenary:{}", signer.role));
                 graph.relate(
                     "wasAssociatedWith",
@@ -89,8 +104,8 @@ impl Graph {
         statements.insert(format!("_:{kind}{number}"), facts);
     }
 
-    /// States the signer as an agent, and gives its name.
-    fn agent(&mut self, signer: &Signer, group: Option<&Name>, states: &BTreeMap<Subject, SubjectState>) -> String {
+    /// States the signer of an act as an agent, and gives its name. Of who has ever moved, each act says for whom.
+    fn agent(&mut self, signer: &Signer, group: Option<&Name>, (act, moved): (&str, &BTreeSet<String>)) -> String {
         let who = &signer.who;
         let Some((group, _)) = group.zip(Pid::parse(who.as_str())) else {
             let is_validator = signer.role.as_str() == Capacity::Validator.as_str();
@@ -100,17 +115,18 @@ impl Graph {
             self.state("agent", &agent, json!({ "prov:type": name(&format!("prov:{kind}")) }));
             return agent;
         };
-        let subject = format!("{group}/participant/{who}");
-        let agent = format!("ledger:{subject}");
+        let agent = format!("ledger:{group}/participant/{who}");
         let is_new = self.statements.get("agent").is_none_or(|agents| !agents.contains_key(&agent));
         self.state("agent", &agent, json!({ "prov:type": name("prov:Person") }));
-        let state = Subject::parse(&subject).and_then(|subject| states.get(&subject));
-        if let Some(SubjectState::Participant(participant)) = state.filter(|_| is_new)
-            && let Some(organization) = &participant.organization
-        {
-            let organization = format!("ledger:organization/{}", organization.0);
+        let has_moved = moved.contains(&agent);
+        if let Some(Some(organization)) = self.employers.get(&agent).filter(|_| is_new || has_moved) {
+            let organization = format!("ledger:organization/{organization}");
             self.state("agent", &organization, json!({ "prov:type": name("prov:Organization") }));
-            self.relate("actedOnBehalfOf", json!({ "prov:delegate": agent, "prov:responsible": organization }));
+            let facts = [("prov:delegate", agent.as_str()), ("prov:responsible", &organization)];
+            self.relate(
+                "actedOnBehalfOf",
+                facts.into_iter().chain(has_moved.then_some(("prov:activity", act))).collect(),
+            );
         }
         agent
     }
@@ -150,6 +166,18 @@ impl Graph {
         let statements = self.statements.into_iter().map(|(kind, facts)| (kind.to_owned(), Value::Object(facts)));
         Value::Object([("prefix".to_owned(), self.prefixes)].into_iter().chain(statements).collect())
     }
+}
+
+/// The agent whose organisation a record states, or that they have none.
+fn affiliated(record: &Record) -> Option<String> {
+    let who = match Act::parse(&record.record_type)? {
+        act if act == Act::AFFILIATION_CHANGE => {
+            record.signers.iter().find(|it| it.role.as_str() == Capacity::Participant.as_str())?.who.as_str()
+        }
+        act if [Act::PARTICIPANT_ENROLL, Act::PARTICIPANT_JOIN].contains(&act) => record.body.get("pid")?.as_str()?,
+        _ => return None,
+    };
+    Some(format!("ledger:{}/participant/{who}", record.group.as_ref()?))
 }
 
 /// A name as a value.

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use plenary_core::{MemberKey, Moment, record::NAMESPACE};
+use plenary_core::{Genesis, MemberKey, Moment, record::NAMESPACE};
 use plenary_procedure::{
     record::RecordType,
     state::{KeyPeriod, Keys, Seat, SubjectState},
@@ -36,13 +36,17 @@ pub fn write(checked: &Checked, is_for_old: bool, screen: &mut Screen<'_>) -> Re
 fn lines(checked: &Checked) -> Vec<String> {
     let mut lines = Vec::new();
     for (subject, state) in &checked.states {
-        let who = subject.as_str().rsplit('/').next().unwrap_or_default();
+        // The subject of spare keys stands below that of their organisation.
+        let below = usize::from(matches!(state, SubjectState::SpareKeys(_)));
+        let who = subject.as_str().rsplit('/').nth(below).unwrap_or_default();
         let mut add = |keys: &Keys| lines.extend(keys.periods().iter().map(|period| line(who, period)));
         if let SubjectState::Participant(participant) = state {
             add(&participant.keys);
         } else if let SubjectState::Organization(organization) = state {
             add(&organization.keys);
             organization.nodes.values().for_each(add);
+        } else if let SubjectState::SpareKeys(keys) = state {
+            add(&keys.spares);
         }
     }
     lines.extend(validators(checked));
@@ -68,9 +72,15 @@ fn validators(checked: &Checked) -> BTreeSet<String> {
         let key = MemberKey::of_public(public)?;
         Some(format!("validator/{name} namespaces=\"{NAMESPACE}\" {key}\n"))
     };
-    let founders = checked.genesis.validators.iter().filter_map(|it| line(it.name.as_str(), it.key.as_bytes()));
-    let changes = checked.records.values().map(|(file, _)| file.record());
-    let changes = changes.filter(|record| record.record_type == RecordType::VALIDATORS_CHANGE.as_str());
+    let of_type = |kind: RecordType| {
+        checked.records.values().map(|(file, _)| file.record()).filter(move |it| it.record_type == kind.as_str())
+    };
+    // A ledger that continues another one seats its validators by its genesis line.
+    let lines = of_type(RecordType::LEDGER_CONTINUE).filter_map(|record| record.body.get("genesis")?.as_str());
+    let later: Vec<Genesis> = lines.filter_map(|line| Genesis::from_line(line.as_bytes()).ok()).collect();
+    let founders = later.iter().chain([&checked.genesis]).flat_map(|genesis| &genesis.validators);
+    let founders = founders.filter_map(|it| line(it.name.as_str(), it.key.as_bytes()));
+    let changes = of_type(RecordType::VALIDATORS_CHANGE);
     let seats = changes.filter_map(|record| record.body.get("validators")?.as_array()).flatten();
     let seats = seats.filter_map(|seat| serde_json::from_value::<Seat>(seat.clone()).ok());
     founders.chain(seats.filter_map(|seat| line(seat.name.0.as_str(), seat.key.0.as_bytes()))).collect()
@@ -78,9 +88,29 @@ fn validators(checked: &Checked) -> BTreeSet<String> {
 
 #[cfg(test)]
 mod tests {
-    use plenary_procedure::{state::Ending, values::Text};
+    use plenary_core::{Height, Outcome, Signer, keys::ValidatorKey};
+    use plenary_procedure::{state::Ending, validators::continuation::LedgerContinue, values::Text};
+    use plenary_tests::{
+        keys::{name, secret},
+        tables::rows,
+    };
 
     use super::*;
+
+    #[test]
+    fn the_validators_of_a_continued_ledger_are_among_the_signers() {
+        let mut next = rows::genesis();
+        (next.validators[0].name, next.validators[0].key) = (name("new"), ValidatorKey::of(&secret("new")));
+        let signer = Signer { role: name("validator"), who: name("two") };
+        let file = LedgerContinue::record(&next.to_line().unwrap(), signer, next.time).sign([&secret("two")]).unwrap();
+        let (height, time) = (Height::GENESIS, next.time);
+        let outcome = Outcome { height, time, number: None, subjects: Vec::new(), findings: Vec::new() };
+        let checked = Checked { genesis: rows::genesis(), records: [(1, (file, outcome))].into(), states: [].into() };
+        for who in ["one", "new"] {
+            let line = format!("validator/{who} namespaces=\"{NAMESPACE}\" {}\n", MemberKey::of(&secret(who)));
+            assert!(lines(&checked).contains(&line), "{who}");
+        }
+    }
 
     #[test]
     fn a_key_is_in_force_for_whole_seconds() {
