@@ -1,7 +1,7 @@
 //! The group: its terms of reference, officers, lifetime and records.
 
 use askama::Template;
-use plenary_procedure::state::Participant;
+use plenary_core::Moment;
 use plenary_rpc::{
     answer::{Group, Page, Plans, RecordLine, Role},
     json::{Hash, Time},
@@ -10,7 +10,7 @@ use plenary_rpc::{
 use crate::{
     home::summary,
     page::{
-        Layout, Link, Names, PageError, PageRequest, RecordRow, filters, finding::written, format, link,
+        Layout, Link, Names, PageError, PageRequest, RecordRow, affiliation, filters, finding::written, format, link,
         request::params,
     },
     rules::{self, Judged},
@@ -82,10 +82,6 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
 /// Delegates are left out: there are as many as organisations, and each has a page that names the role.
 fn officers(request: &PageRequest<'_>, names: &Names<'_>) -> Result<Vec<Officer>, PageError> {
     let now = request.node.head.time;
-    let of = |pid: &str| {
-        let organization = request.state::<Participant>(&format!("participant/{pid}"))?.organization?;
-        Some(names.of(organization.0.as_str()))
-    };
     let mut officers: Vec<Officer> = Vec::new();
     for role in request.walk::<Role>("group_listRoles", request.of_group())?.items {
         if role.role.starts_with("delegate/") {
@@ -102,10 +98,11 @@ fn officers(request: &PageRequest<'_>, names: &Names<'_>) -> Result<Vec<Officer>
                 known.of.push(about.to_owned());
                 continue;
             }
+            let until = holder.until.map_or(Moment::LAST, |until| until.0);
             officers.push(Officer {
                 role: name.to_owned(),
                 of: if about.is_empty() { Vec::new() } else { vec![about.to_owned()] },
-                organization: of(&holder.participant),
+                organization: affiliation::at(request, &holder.participant, until)?.map(|id| names.of(&id)),
                 who,
                 is_in_office: holder.is_in_office(now),
                 from: holder.since,

@@ -283,6 +283,14 @@ async fn what_somebody_did_before_they_moved_is_not_their_later_employers() {
 }
 
 #[tokio::test]
+async fn a_former_officer_stands_with_the_organisation_of_their_time() {
+    let moved = "use calls\n2018-01-20 affiliation.change vice/participant";
+    says(&Case::after(moved), "/group", &["not CAICT"]).await;
+    let former = "use calls\n2018-01-19 role.end vice/participant\n2018-01-20 affiliation.change vice/participant";
+    says(&Case::after(former), "/group", &["CAICT"]).await;
+}
+
+#[tokio::test]
 async fn who_had_left_was_not_asked() {
     let call = "2018-02-01 call.open chair";
     let stable = Case::after("use calls");
