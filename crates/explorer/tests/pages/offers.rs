@@ -161,7 +161,7 @@ async fn a_vice_chair_is_asked_where_the_chair_has_an_interest() {
 async fn a_challenge_is_answered_before_the_text_goes_on() {
     let agreed = Case::after("use challenges");
     offers(&agreed, ("anna", TEXT), "determination.challenge").await;
-    offers(&agreed, ("chair", TEXT), "transmit").await;
+    offers(&agreed, ("chair", TEXT), "transmit -determination.challenge").await;
     offers(&agreed, ("tsb", TEXT), "deliverable.publish").await;
 
     let case = agreed.then("2018-03-04 determination.challenge anna\n2018-05-28 meeting.open chair meeting=2");

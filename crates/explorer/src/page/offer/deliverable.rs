@@ -133,7 +133,10 @@ fn challenge(request: &PageRequest<'_>, it: &Deliverable, call: &CallLine) -> Op
         let day = Date::parse(timezone::local(zone, since.0)?.get(..10)?)?;
         timezone::end_of(zone, day.plus_days(rules.parameters.challenge_days?)?).ok()
     };
-    let is_due = it.standing == "approved" && last().is_none_or(|last| request.now() <= last);
+    // These have determined it, or would answer.
+    let is_party =
+        [Capacity::Chair, Capacity::Secretariat, Capacity::Parent].iter().any(|it| request.offices.holds(*it, ""));
+    let is_due = !is_party && it.standing == "approved" && last().is_none_or(|last| request.now() <= last);
     let query = format!("call={}{}", call.id, appeals.map_or_default(|id| format!("&appeals={id}")));
     let link = when(request, &query, &[(is_due, Act::DETERMINATION_CHALLENGE)]).pop()?;
     Some(if appeals.is_some() { Link { label: "Appeal to the parent group".into(), ..link } } else { link })
