@@ -13,6 +13,7 @@ pub(crate) mod deliverable;
 pub(crate) mod diagram;
 pub(crate) mod dossier;
 pub(crate) mod lifecycle;
+pub(crate) mod next;
 pub(crate) mod objection;
 pub(crate) mod position;
 pub(crate) mod provenance;

@@ -10,11 +10,12 @@ use crate::{
     deliverables::{
         self,
         lifecycle::{self, Lifecycle, Step, text},
+        next,
         objection::{self, Objection},
         position::Positions,
         speaker::Speaker,
     },
-    page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format, offer},
+    page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format},
 };
 
 #[derive(Template)]
@@ -56,7 +57,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let call = lifecycle.deliverable.call.as_ref();
     let positions = call.map(|call| Positions::read(request, &lifecycle, call)).transpose()?;
     let page = DeliverablePage {
-        layout: request.layout(id).offering(offer::deliverable::all(request, &lifecycle.deliverable)),
+        layout: request.layout(id).offering(next::all(request, &lifecycle.deliverable)),
         state: state(&lifecycle, &request.today()),
         summary: summary(&lifecycle),
         editors: editors(request, id)?,

@@ -18,7 +18,7 @@ use serde_json::{
 };
 
 use crate::{
-    deliverables::objection,
+    deliverables::{next, objection},
     desk::{invitations, review},
     home::{pending, work::Work},
     page::{Layout, Link, PageError, PageRequest, Visitor, filters, format, link, offer, wording},
@@ -130,14 +130,12 @@ impl<'a> Tasks<'a> {
             && owes_answer(request.reader, it, request.offices.who().unwrap_or_default())?
         {
             let summary = format!("The group is asked whether it agrees to “{}”", it.title);
-            self.own.push(
-                Task::new(what.clone(), summary, offer::deliverable::answers(request, it))
-                    .until(Some(call.closes.0), request),
-            );
+            self.own
+                .push(Task::new(what.clone(), summary, next::answers(request, it)).until(Some(call.closes.0), request));
         }
         for line in it.objections.iter().filter(|line| objection::is_open(line)) {
             let summary = format!("Objection {}, {}", line.id, objection::answered(line.responses.0));
-            let task = Task::new(what.clone(), summary, offer::deliverable::of_objection(request, it, line))
+            let task = Task::new(what.clone(), summary, next::of_objection(request, it, line))
                 .until(line.answer_by.map(|it| it.0), request);
             match (request.offices.speaks_for(&line.by), line.responses.0) {
                 (true, 0) => self.others.push(task),
@@ -145,6 +143,15 @@ impl<'a> Tasks<'a> {
                 (false, 0) if request.offices.holds(Capacity::Editor, &it.id) => self.own.push(task),
                 (false, _) => {}
             }
+        }
+        // The first page leaves this out: a parent group need not record what it decides.
+        let acts = next::of_parent(request, it);
+        if !acts.is_empty() {
+            self.own.push(Task::new(
+                what.clone(),
+                format!("“{}” was sent to you; no decision is on record", it.title),
+                acts,
+            ));
         }
         if it.manifest.is_some() && it.approval.is_none() && it.standing != "discontinued" {
             let read = Link { label: "Read the draft".into(), path: format!("{}#files", what.path) };

@@ -7,7 +7,7 @@ use plenary_rpc::{
 };
 
 use crate::{
-    deliverables::objection,
+    deliverables::{next, objection},
     home::work::Work,
     page::{Link, PageRequest, format, offer},
 };
@@ -51,8 +51,8 @@ pub(crate) fn all(request: &PageRequest<'_>, work: &Work, now: Time) -> Vec<Pend
         pending.extend(of_deliverable(request, it, now));
     }
     let is_on = |meeting: &Meeting| meeting.closed.is_none() && meeting.cancelled.is_none();
-    let next = work.contributions.iter().filter(|it| work.meeting(&it.meeting).is_some_and(is_on));
-    pending.extend(next.filter_map(|contribution| of_contribution(request, contribution)));
+    let coming = work.contributions.iter().filter(|it| work.meeting(&it.meeting).is_some_and(is_on));
+    pending.extend(coming.filter_map(|contribution| of_contribution(request, contribution)));
     pending.extend(work.meetings.iter().filter_map(|meeting| of_meeting(request, meeting)));
     pending.extend(work.actions.iter().filter_map(|action| of_action(request, action, &today)));
     pending.extend(work.liaisons.iter().filter_map(|liaison| of_liaison(request, liaison)));
@@ -81,7 +81,7 @@ fn link(request: &PageRequest<'_>, label: &str, (folder, id): (&str, &str)) -> L
 fn of_objection(request: &PageRequest<'_>, text: &Deliverable, it: &ObjectionLine) -> Option<Pending> {
     let stands = if objection::is_open(it) {
         objection::answered(it.responses.0)
-    } else if text.standing != "discontinued" && offer::deliverable::is_overtaken(request, text, it) {
+    } else if text.standing != "discontinued" && next::is_overtaken(request, text, it) {
         "upheld against a text that has changed since".into()
     } else {
         return None;
@@ -89,10 +89,10 @@ fn of_objection(request: &PageRequest<'_>, text: &Deliverable, it: &ObjectionLin
     let (what, query) = (link(request, &it.id, ("deliverables", &text.id)), format!("objection={}", it.id));
     let summary = format!("a {} objection, {stands}", format::plain(&it.issue));
     let pending = Pending::new(request, what, summary, (Act::OBJECTION_DISPOSE, &query));
-    Some(if offer::deliverable::is_awaited(request, it) {
+    Some(if next::is_awaited(request, it) {
         Pending { who: "the objector's answer".into(), acts: Vec::new(), ..pending }
     } else {
-        pending.provided(offer::deliverable::decides(request, text))
+        pending.provided(next::decides(request, text))
     })
 }
 
@@ -101,7 +101,7 @@ fn of_challenge(request: &PageRequest<'_>, text: &Deliverable, it: &ChallengeLin
         what: link(request, &it.id, ("deliverables", &text.id)),
         summary: format!("the determination is challenged: {}", format::plain(&it.ground)),
         who: format!("the {}", if it.appeals.is_some() { Capacity::Parent } else { Capacity::Chair }),
-        acts: offer::deliverable::of_challenge(request, it),
+        acts: next::of_challenge(request, it),
     })
 }
 
@@ -119,16 +119,11 @@ fn of_deliverable(request: &PageRequest<'_>, it: &Deliverable, now: Time) -> Opt
         ("approved", _) if it.in_the_way.is_empty() => {
             ("agreed by the group, and not sent to the parent group yet".into(), Act::TRANSMIT)
         }
-        ("transmitted", _) => ("sent to the parent group, which has not decided on it".into(), Act::PARENT_DISPOSE),
         _ => return None,
     };
-    let query = match act.as_str() {
-        "transmit" => format!("deliverables={}", it.id),
-        "parent.dispose" => format!("deliverable={}", it.id),
-        _ => format!("call={}", call.id),
-    };
+    let query = if act == Act::TRANSMIT { format!("deliverables={}", it.id) } else { format!("call={}", call.id) };
     let pending = Pending::new(request, link(request, &it.id, ("deliverables", &it.id)), summary, (act, &query));
-    Some(pending.provided(act != Act::DETERMINE || offer::deliverable::decides(request, it)))
+    Some(pending.provided(act != Act::DETERMINE || next::decides(request, it)))
 }
 
 fn of_contribution(request: &PageRequest<'_>, it: &Contribution) -> Option<Pending> {

@@ -11,8 +11,6 @@ use plenary_rpc::{
 
 use crate::page::{Link, PageRequest};
 
-pub(crate) mod deliverable;
-
 /// The acts whose conditions hold.
 pub(crate) fn when(request: &PageRequest<'_>, query: &str, acts: &[(bool, Act)]) -> Vec<Link> {
     let acts: Vec<Act> = acts.iter().filter(|(is_due, _)| *is_due).map(|(_, act)| *act).collect();
@@ -111,7 +109,7 @@ pub(crate) fn approves(request: &PageRequest<'_>, it: &Liaison) -> bool {
 /// Whether a decision is the visitor's: a chair's, and a vice-chair's where a chair has an interest (R16, R104).
 ///
 /// A chair who has one is still asked, since the refusal says who stands in.
-fn decides(request: &PageRequest<'_>, has_interest: impl Fn(&str) -> bool) -> bool {
+pub(crate) fn decides(request: &PageRequest<'_>, has_interest: impl Fn(&str) -> bool) -> bool {
     let is_barred = |(_, who): (Capacity, &str)| {
         let person = request.state::<state::Participant>(&format!("participant/{who}"));
         has_interest(who) || person.iter().flat_map(|it| &it.merged).any(|earlier| has_interest(&earlier.to_string()))

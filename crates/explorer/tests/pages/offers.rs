@@ -199,8 +199,9 @@ async fn a_challenge_is_offered_until_the_last_day_that_the_rules_allow() {
 #[tokio::test]
 async fn what_was_sent_waits_for_the_parent_group() {
     let case = Case::after("use transmission\n2019-08-26 transmit chair+tsb");
-    offers(&case, ("tsag", TEXT), "parent.acknowledge parent.dispose").await;
-    offers(&case, ("tsag", "/me"), "parent.dispose").await;
+    for path in [TEXT, "/me"] {
+        offers(&case, ("tsag", path), "parent.acknowledge parent.dispose").await;
+    }
     offers(&case.then("2019-08-27 parent.acknowledge tsag"), ("tsag", TEXT), "-parent.acknowledge").await;
     offers(&case.then("2019-09-27 parent.dispose tsag"), ("tsag", "/me"), "-parent.dispose").await;
 }

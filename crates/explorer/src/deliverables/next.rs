@@ -8,10 +8,12 @@ use plenary_procedure::{
 };
 use plenary_rpc::answer::{CallLine, ChallengeLine, Deliverable, ObjectionLine};
 
-use super::{is_sitting, when};
 use crate::{
     deliverables::objection::is_open,
-    page::{Link, PageRequest},
+    page::{
+        Link, PageRequest,
+        offer::{self, is_sitting, when},
+    },
 };
 
 /// All of them.
@@ -26,15 +28,21 @@ pub(crate) fn all(request: &PageRequest<'_>, it: &Deliverable) -> Vec<Link> {
         (is(&["stable"]), Act::CALL_OPEN),
         (is_agreed && is(&["approved"]), Act::TRANSMIT),
         (is_agreed && it.publication.is_none(), Act::DELIVERABLE_PUBLISH),
-        (is(&["transmitted"]) && it.acknowledged.is_none(), Act::PARENT_ACKNOWLEDGE),
-        (is(&["transmitted"]), Act::PARENT_DISPOSE),
     ];
     let mut links = when(request, &format!("deliverable={0}&deliverables={0}", it.id), &acts);
+    links.extend(of_parent(request, it));
     links.extend(answers(request, it));
     links.extend(it.call.iter().flat_map(|call| of_call(request, it, call)));
     links.extend(it.objections.iter().flat_map(|objection| of_objection(request, it, objection)));
     links.extend(it.challenges.iter().flat_map(|challenge| of_challenge(request, challenge)));
     links
+}
+
+/// What the parent group does with a text that was sent to it.
+pub(crate) fn of_parent(request: &PageRequest<'_>, it: &Deliverable) -> Vec<Link> {
+    let is_sent = it.standing == "transmitted";
+    let acts = [(is_sent && it.acknowledged.is_none(), Act::PARENT_ACKNOWLEDGE), (is_sent, Act::PARENT_DISPOSE)];
+    when(request, &format!("deliverable={}", it.id), &acts)
 }
 
 /// The answers to its call, while that runs.
@@ -90,7 +98,7 @@ pub(crate) fn decides(request: &PageRequest<'_>, it: &Deliverable) -> bool {
             || it.interests.iter().any(|it| it.who == who)
             || objections.iter().flatten().any(|it| it.signed_by.0.as_str() == who)
     };
-    super::decides(request, has_interest)
+    offer::decides(request, has_interest)
 }
 
 fn of_call(request: &PageRequest<'_>, it: &Deliverable, call: &CallLine) -> Vec<Link> {
