@@ -43,11 +43,18 @@ async fn records_that_blocks_pass_by_are_named_and_not_sent_again() {
     let network = Network::start().await;
     let (_net, mut events) = seat::take(&network);
     let (author, client) = (Author::secretariat(&network), network.client(FIRST));
+    let send = async |files: &[String]| {
+        for batch in files.chunks(30) {
+            drop(client.submit_all(&Vec::from_iter(batch.iter().map(String::as_str))).await);
+        }
+    };
     let sending = async {
-        // So many that the last of them wait for several blocks.
-        for batch in 0..1_000 {
-            let files = Vec::from_iter((0..30).map(|number| author.registers(&format!("member-{batch}-{number}"))));
-            drop(client.submit_all(&Vec::from_iter(files.iter().map(String::as_str))).await);
+        // The last ones wait for several blocks only if they come faster than those: signed before, and in four streams.
+        for flood in 0..5 {
+            let [one, two, three, four] = [1, 2, 3, 4].map(|stream| {
+                Vec::from_iter((0..1_500).map(|number| author.registers(&format!("member-{flood}-{stream}-{number}"))))
+            });
+            tokio::join!(send(&one), send(&two), send(&three), send(&four));
         }
     };
     let listening = async {
