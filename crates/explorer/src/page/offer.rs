@@ -81,8 +81,7 @@ pub(crate) fn is_author(request: &PageRequest<'_>, it: &Contribution) -> bool {
 
 /// Whether a meeting is opened, and not closed yet.
 pub(crate) fn is_sitting(request: &PageRequest<'_>, meeting: &str) -> bool {
-    let meeting = request.state::<state::Meeting>(&format!("meeting/{meeting}"));
-    meeting.is_some_and(|it| it.opened.is_some() && it.closed.is_none())
+    request.state::<state::Meeting>(&format!("meeting/{meeting}")).is_some_and(|it| it.is_open())
 }
 
 pub(crate) fn of_liaison(request: &PageRequest<'_>, it: &Liaison) -> Vec<Link> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use plenary_procedure::record::RecordType;
 use plenary_tests::{
     markup::Markup,
     tables::{cases::Case, rows::who},
@@ -45,6 +46,8 @@ async fn offers(case: &Case, (name, path): (&str, &str), types: &str) {
     let offered: BTreeSet<&str> = links.iter().filter_map(|link| type_of(link)).collect();
     for word in types.split(' ') {
         let absent = word.strip_prefix('-');
+        // What is misspelled is never offered.
+        assert!(RecordType::parse(absent.unwrap_or(word)).is_some(), "{word} is no type");
         let is_there = offered.contains(absent.unwrap_or(word));
         assert_eq!(is_there, absent.is_none(), "{word} for {name} at {path}: {offered:?} in {}", case.name);
         for link in links.iter().filter(|link| type_of(link) == Some(word)) {
@@ -152,8 +155,13 @@ async fn a_vice_chair_is_asked_where_the_chair_has_an_interest() {
     );
     let declared = case.then("2018-02-03 coi.declare chair deliverable=D1.1");
     for path in [TEXT, "/me"] {
-        offers(&case, ("vice", path), "-objection.dispose -liaison.approve").await;
-        offers(&declared, ("vice", path), "objection.dispose -liaison.approve").await;
+        offers(&case, ("vice", path), "-objection.dispose").await;
+        offers(&declared, ("vice", path), "objection.dispose").await;
+    }
+    let of_statement = case.then("2018-02-03 meeting.open chair\n2018-02-03 coi.declare chair liaison=DLT-LS-001");
+    for path in ["/liaisons/DLT-LS-001", "/me"] {
+        offers(&declared, ("vice", path), "-liaison.approve").await;
+        offers(&of_statement, ("vice", path), "liaison.approve").await;
     }
 }
 
