@@ -19,6 +19,7 @@ use crate::{DAY_MS, Office, error::OfficeError, subscription};
 
 mod events;
 pub mod letter;
+mod news;
 mod queue;
 pub mod relay;
 

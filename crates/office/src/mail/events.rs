@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use plenary_core::{Name, Record, RecordFile};
+use plenary_core::{Name, Outcome, Record, RecordFile};
 use plenary_procedure::{
     state::{Deliverable, Group},
     values::{Pid, Text},
@@ -11,7 +11,7 @@ use plenary_rpc::{answer::Participant, challenge::Requester};
 
 use super::{
     MailSettings,
-    letter::news,
+    news::News,
     queue::{Event, Queue},
 };
 use crate::{
@@ -34,9 +34,12 @@ pub(super) fn of_records(office: &Office, settings: &MailSettings, queue: &mut Q
         if queue.is_full() {
             return Ok(false);
         }
-        if let Some((file, _)) = office.reader().entry(index)?.filter(|(_, outcome)| queue.begun.0 <= outcome.time) {
+        if let Some((file, outcome)) =
+            office.reader().entry(index)?.filter(|(_, outcome)| queue.begun.0 <= outcome.time)
+        {
             let is_own = file.record().group.as_ref().map_or(Ok(true), |group| is_own(office, group))?;
-            let told = if is_own && settings.sends_news { audience(office, file.record())? } else { Vec::new() };
+            let told =
+                if is_own && settings.sends_news { audience(office, file.record(), &outcome)? } else { Vec::new() };
             told.into_iter().for_each(|to| queue.add(to, Event::Recorded(index), now));
             owners(office, &file)
                 .into_iter()
@@ -105,16 +108,14 @@ fn owners(office: &Office, file: &RecordFile) -> BTreeSet<String> {
 }
 
 /// Those to whom a record is news.
-fn audience(office: &Office, record: &Record) -> Result<Vec<String>, OfficeError> {
-    let (Some(group), Some((topic, _))) = (&record.group, news(record)) else { return Ok(Vec::new()) };
-    let field = |name| record.body.get(name).and_then(|value| value.as_str()).unwrap_or_default();
-    let people = match topic {
+fn audience(office: &Office, record: &Record, outcome: &Outcome) -> Result<Vec<String>, OfficeError> {
+    let (Some(group), Some(news)) = (&record.group, News::of(record, outcome)) else { return Ok(Vec::new()) };
+    let people = match news.topic {
         Topic::Meetings | Topic::Calls | Topic::Reminders => participants(office, group)?,
-        Topic::Signed => vec![field("pid").to_owned()],
+        Topic::Signed => vec![news.about.to_owned()],
         Topic::Objections => {
-            let (number, label) = (field("objection"), field("objection").split('-').next().unwrap_or_default());
-            let text = office.reader().state::<Deliverable>(&format!("{group}/deliverable/{label}"))?;
-            let meant = text.iter().flat_map(|it| &it.objections).filter(|it| it.number.0.as_str() == number);
+            let text = office.reader().state::<Deliverable>(&format!("{group}/deliverable/{}", news.deliverable()))?;
+            let meant = text.iter().flat_map(|it| &it.objections).filter(|it| it.number.0.as_str() == news.about);
             meant
                 .map(|it| &it.signed_by.0)
                 .filter(|who| record.signers.iter().all(|it| it.who != **who))

@@ -1,8 +1,8 @@
 //! What the mails say. A subject has words of our own and numbers of the ledger, and nobody's name or title.
 
-use plenary_core::{Moment, Name, Outcome, Record, RecordFile, Signature};
+use plenary_core::{Moment, Name, Outcome, RecordFile, Signature};
 use plenary_input::timezone;
-use plenary_procedure::record::RecordType as Act;
+use plenary_procedure::{record::RecordType as Act, state};
 use plenary_rpc::{
     answer::{Deliverable, Group, Meeting},
     challenge::Requester,
@@ -11,7 +11,7 @@ use plenary_rpc::{
 };
 use serde_json::Value;
 
-use super::queue::Event;
+use super::{news::News, queue::Event};
 use crate::{
     Office,
     dates::{self, Appointment, When},
@@ -19,27 +19,6 @@ use crate::{
     invitation::Invitation,
     subscription::Topic,
 };
-
-/// The records that are news to others, and what is said of their meeting, deliverable or objection.
-const NEWS: [(Act, Topic, &str); 13] = [
-    (Act::MEETING_ANNOUNCE, Topic::Meetings, "is announced"),
-    (Act::MEETING_AMEND, Topic::Meetings, "has another notice"),
-    (Act::MEETING_CANCEL, Topic::Meetings, "is cancelled"),
-    (Act::AGENDA_PUBLISH, Topic::Meetings, "has a new agenda"),
-    (Act::CALL_OPEN, Topic::Calls, "is open"),
-    (Act::CALL_EXTEND, Topic::Calls, "is extended"),
-    (Act::CALL_SUSPEND, Topic::Calls, "is suspended"),
-    (Act::CALL_RESUME, Topic::Calls, "goes on"),
-    (Act::CALL_VOID, Topic::Calls, "is void"),
-    (Act::DETERMINE, Topic::Calls, "has an outcome"),
-    (Act::OBJECTION_RESPOND, Topic::Objections, "has an answer"),
-    (Act::OBJECTION_DISPOSE, Topic::Objections, "is disposed of"),
-    (Act::PARTICIPANT_JOIN, Topic::Signed, "are admitted"),
-];
-
-pub(super) fn news(record: &Record) -> Option<(Topic, &'static str)> {
-    NEWS.iter().find(|(act, ..)| act.as_str() == record.record_type).map(|(_, topic, words)| (*topic, *words))
-}
 
 /// A mail, in plain text.
 pub struct Letter {
@@ -76,7 +55,7 @@ impl Letter {
         match event {
             Event::Invited => Ok(None),
             Event::Signed(index) => Ok(Some((Topic::Signed, writer.signed(entry(*index)?)))),
-            Event::Recorded(index) => writer.news(entry(*index)?.0.record()),
+            Event::Recorded(index) => writer.news(entry(*index)?),
             Event::Near(id, due) => Ok(writer.reminder(id, due.0)?.map(|letter| (Topic::Reminders, letter))),
         }
     }
@@ -146,52 +125,32 @@ impl Writer<'_> {
         Letter::new(record.group.as_ref(), &format!("You have signed {}", record.record_type), text)
     }
 
-    fn news(&self, record: &Record) -> Result<Option<(Topic, Letter)>, OfficeError> {
-        let (Some(group), Some((topic, words))) = (&record.group, news(record)) else { return Ok(None) };
+    fn news(&self, (file, outcome): (RecordFile, Outcome)) -> Result<Option<(Topic, Letter)>, OfficeError> {
+        let record = file.record();
+        let (Some(group), Some(news)) = (&record.group, News::of(record, &outcome)) else { return Ok(None) };
         let (reader, pages) = (self.office.reader(), format!("{}/groups/{group}", self.site));
-        let field = |name: &str| record.body.get(name)?.as_str();
-        let (what, text) = match topic {
+        let text = match news.topic {
+            Topic::Meetings if record.record_type == Act::RECORD_VOID.as_str() => {
+                format!("Its notice counts for nothing:\n{pages}/records/{}\n", file.id())
+            }
             Topic::Meetings => {
-                let id = field("meeting").unwrap_or_default();
                 // A notice that was voided meanwhile is no news.
-                if reader.state::<plenary_procedure::state::Meeting>(&format!("{group}/meeting/{id}"))?.is_none() {
+                if reader.state::<state::Meeting>(&format!("{group}/meeting/{}", news.about))?.is_none() {
                     return Ok(None);
                 }
-                let it: Meeting = reader.noun(&format!("{group}/{id}"))?;
-                (format!("Meeting {id}"), meeting(&it, dates::registration_ends(reader, &it)?, &pages))
+                let it: Meeting = reader.noun(&format!("{group}/{}", news.about))?;
+                meeting(&it, dates::registration_ends(reader, &it)?, &pages)
             }
             Topic::Calls | Topic::Objections => {
-                let number = ["objection", "call", "deliverable"].into_iter().find_map(field).unwrap_or_default();
-                let it: Deliverable =
-                    reader.noun(&format!("{group}/{}", number.split('-').next().unwrap_or_default()))?;
-                let (zone, open) = (self.group(group)?.zone, it.call.filter(|call| call.standing == "open"));
-                let ends = open.map_or_default(|call| format!("The call ends: {}\n", local(&zone, call.closes.0)));
-                let result = ["result", "disposition"]
-                    .into_iter()
-                    .find_map(field)
-                    .map_or_default(|it| format!("Outcome: {it}\n"));
-                let what = if topic == Topic::Calls {
-                    format!("The call on {}", it.id)
-                } else {
-                    format!("Your objection {number}")
-                };
-                (
-                    what,
-                    format!(
-                        "{}\n{result}{ends}\nTo read it, and to answer:\n{pages}/deliverables/{}\n",
-                        it.title, it.id
-                    ),
-                )
+                let it: Deliverable = reader.noun(&format!("{group}/{}", news.deliverable()))?;
+                deliverable(&it, &news, &self.group(group)?.zone, &pages)
             }
-            Topic::Signed | Topic::Reminders => (
-                "You".to_owned(),
-                format!(
-                    "Sign in with your passkey, and add one on a second device under \"Keys\":\n{pages}/me\n\nKeep this, in case you lose it. The ledger knows you as\n{}\n",
-                    self.to
-                ),
+            Topic::Signed | Topic::Reminders => format!(
+                "Sign in with your passkey, and add one on a second device under \"Keys\":\n{pages}/me\n\nKeep this, in case you lose it. The ledger knows you as\n{}\n",
+                self.to
             ),
         };
-        Ok(Some((topic, Letter::new(Some(group), &format!("{what} {words}"), format!("{what} {words}.\n\n{text}")))))
+        Ok(Some((news.topic, Letter::new(Some(group), &news.headline, format!("{}.\n\n{text}", news.headline)))))
     }
 
     fn reminder(&self, id: &str, due: Moment) -> Result<Option<Letter>, OfficeError> {
@@ -228,6 +187,18 @@ fn meeting(it: &Meeting, registration: Option<Time>, pages: &str) -> String {
     format!("{}\n\n{pages}/meetings/{}\n\nFor your calendar:\n{pages}/calendar.ics\n", lines.join("\n"), it.id)
 }
 
+fn deliverable(it: &Deliverable, news: &News<'_>, zone: &str, pages: &str) -> String {
+    let mut lines = vec![it.title.clone()];
+    lines.extend(news.result.map(|result| format!("Outcome: {result}")));
+    // By the time that a mail is written, another call may be open.
+    let call = it.call.as_ref().filter(|call| news.topic == Topic::Objections || call.id == news.about);
+    let open = call.filter(|call| call.standing == "open");
+    lines.extend(open.map(|call| format!("The call ends: {}", local(zone, call.closes.0))));
+    let undone = it.reopens.as_ref().filter(|_| it.standing == "stable");
+    lines.extend(undone.map(|call| format!("What was determined in call {call} stands no more.")));
+    format!("{}\n\nTo read it, and to answer:\n{pages}/deliverables/{}\n", lines.join("\n"), it.id)
+}
+
 #[cfg(test)]
 mod tests {
     use plenary_procedure::values::Text;
@@ -251,10 +222,68 @@ mod tests {
         Letter::of_event(&Office::new(case.node.clone(), None, settings), &to, event).unwrap().map(|(_, it)| it.text)
     }
 
+    /// What she is told of the last record of a type.
+    fn told_of(case: &Case, record_type: &str) -> Option<String> {
+        told(case, &Event::Recorded(case.node.record_index(&case.last[record_type]).unwrap().unwrap()))
+    }
+
+    /// Holds the mail about the last of these rows to its first words, and to others.
+    fn check(start: &Case, rows: &str, words: &[&str]) {
+        let record_type = rows.lines().last().unwrap().split_whitespace().nth(1).unwrap();
+        match (told_of(&start.then(rows), record_type), words) {
+            (Some(text), [first, ..]) => {
+                assert!(text.starts_with(first) && words.iter().all(|it| text.contains(it)), "{rows}: {text}");
+            }
+            (text, _) => assert!(text.is_none() && words.is_empty(), "{rows}: {text:?}"),
+        }
+    }
+
+    #[test]
+    fn who_was_asked_is_told_that_the_call_has_ended() {
+        let open = Case::after("use suspensions");
+        let changed = "2018-02-03 baseline.publish editor version=2 documents=docs:text-2";
+        check(&open, changed, &["The call on D1.1 has ended, since the text was changed."]);
+        // The same files under another number end nothing.
+        check(&open, "2018-02-03 baseline.publish editor version=2", &[]);
+        let outdated = "2018-02-27 ruleset tsag edition=2018 supersedes=id:ruleset\n2018-02-28 call.close tsb";
+        check(&open, outdated, &["The call on D1.1 has ended, since the rules were changed."]);
+        check(&open, "2018-03-02 call.close tsb", &[]);
+    }
+
+    #[test]
+    fn the_end_of_a_later_call_is_not_told_as_that_of_an_earlier_one() {
+        let case = Case::after("use suspensions\n2018-02-02 call.void chair+tsb\n2018-02-03 call.open chair");
+        assert!(!told_of(&case, "call.void").unwrap().contains("The call ends"));
+        assert!(told_of(&case, "call.open").unwrap().contains("The call ends"));
+    }
+
+    #[test]
+    fn who_was_told_of_an_outcome_is_told_what_becomes_of_it() {
+        let (agreed, undone) = (Case::after("use challenges"), "What was determined in call D1.1-C1 stands no more.");
+        check(&agreed, "2018-04-04 deliverable.reopen chair", &["D1.1 is reopened.", undone]);
+        let challenge = "2018-03-04 determination.challenge anna";
+        check(&agreed, challenge, &["The challenge D1.1-CH-1 is raised."]);
+        let sitting = agreed.then(challenge).then("2018-05-28 meeting.open chair meeting=2");
+        let answer = "2018-05-28 challenge.answer chair";
+        check(&sitting, &format!("{answer} result=upheld"), &["The challenge D1.1-CH-1 is upheld.", undone]);
+        check(&sitting, answer, &["The challenge D1.1-CH-1 is not upheld."]);
+        assert!(!told_of(&sitting.then(answer), "challenge.answer").unwrap().contains(undone));
+    }
+
+    #[test]
+    fn a_notice_that_is_voided_is_taken_back() {
+        let announced = Case::after("use founding\n2017-06-07 meeting.announce tsb");
+        let void = "2017-06-08 record.void tsb record=id:meeting.announce subject=fg-dlt/meeting/1";
+        check(&announced, void, &["Meeting 1 was announced in error.", "/records/sha256:"]);
+        let registration = "2017-06-08 meeting.register anna
+            2017-06-09 record.void anna+tsb record=id:meeting.register subject=fg-dlt/meeting/1/registration/who:anna";
+        check(&announced, registration, &[]);
+    }
+
     #[test]
     fn a_notice_names_the_day_for_registering_that_the_terms_set() {
         let case = Case::after("use founding\n2017-06-07 meeting.announce tsb -registration");
-        let text = told(&case, &Event::Recorded(case.node.record_index(&case.record).unwrap().unwrap())).unwrap();
+        let text = told_of(&case, "meeting.announce").unwrap();
         assert!(text.contains("Registration until: 2017-10-10"), "{text}");
     }
 
