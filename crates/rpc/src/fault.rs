@@ -3,7 +3,7 @@
 
 use jsonrpsee::types::ErrorObjectOwned;
 use plenary_core::{RecordError, SignatureError};
-use plenary_procedure::record::{RecordRefusal, Refusal};
+use plenary_procedure::record::{DeliverableRefusal, RecordRefusal, Refusal};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -135,7 +135,9 @@ impl From<Refusal> for Fault {
 /// The field of the body that a refusal is about, so that a form can say it there.
 fn field(refusal: &Refusal) -> Option<&'static str> {
     match refusal {
-        Refusal::Record(RecordRefusal::Field { field, .. } | RecordRefusal::List { field }) => Some(field),
+        Refusal::Record(RecordRefusal::Field { field, .. } | RecordRefusal::List { field })
+        | Refusal::Deliverable(DeliverableRefusal::GroundsMissing { field, .. }) => Some(field),
+        Refusal::Deliverable(DeliverableRefusal::NothingNew(_)) => Some("information"),
         Refusal::Cited(refusal, _) => field(refusal),
         Refusal::Record(_)
         | Refusal::Group(_)

@@ -295,6 +295,23 @@ async fn a_refusal_of_a_field_is_said_at_that_field() {
 }
 
 #[tokio::test]
+async fn what_an_objection_lacks_is_said_at_its_field() {
+    let member = Member::sign_in(&Case::after("use suspensions").node, "anna").unwrap();
+    let mut form = Form::read(&member.page("/acts/objection.raise?call=D1.1-C1", None).await).unwrap();
+    for (name, value, next) in [
+        ("issue", "technical", "clause"),
+        ("clause", "1", "reasons"),
+        ("reasons.text", "SYNTHETIC", "remedy"),
+        ("remedy", "change", "change"),
+    ] {
+        form.controls.iter_mut().find(|it| it.name == name).unwrap().values = vec![value.to_owned()];
+        let page = member.page("/acts/objection.raise", Some(&form)).await;
+        form = Form::read(&page).unwrap();
+        assert_eq!(form.wrong, [next], "{}", words(&page));
+    }
+}
+
+#[tokio::test]
 async fn the_list_of_a_past_meeting_has_the_organisations_of_its_time() {
     let case = Case::after(
         "use redactions

@@ -149,20 +149,17 @@ pub(crate) fn raise(act: &mut Act<'_>) -> Result<(), Stop> {
 }
 
 fn check_grounds(body: &ObjectionRaise) -> Result<(), Refusal> {
+    let missing = |field, what| Err(DeliverableRefusal::GroundsMissing { field, what }.into());
     if body.clause.is_none() {
-        return Err(DeliverableRefusal::GroundsMissing("the clause that it is against").into());
+        return missing("clause", "the clause that it is against");
     }
     if body.reasons.is_none() {
-        return Err(DeliverableRefusal::GroundsMissing("its reasons").into());
+        return missing("reasons", "its reasons");
     }
     match (body.remedy, &body.change) {
         (Some(Remedy::Change), Some(_)) | (Some(Remedy::NonePossible), None) => Ok(()),
-        (None, _) => {
-            Err(DeliverableRefusal::GroundsMissing("the change that would resolve it, or that none would").into())
-        }
-        (Some(Remedy::Change), None) => {
-            Err(DeliverableRefusal::GroundsMissing("the change that would resolve it").into())
-        }
+        (None, _) => missing("remedy", "the change that would resolve it, or that none would"),
+        (Some(Remedy::Change), None) => missing("change", "the change that would resolve it"),
         (Some(Remedy::NonePossible), Some(_)) => Err(misstated("change", "contradicts that none is possible")),
     }
 }

@@ -123,8 +123,13 @@ pub enum DeliverableRefusal {
     RulesetChanged(Number),
 
     /// An objection without grounds.
-    #[error("an objection needs {0}")]
-    GroundsMissing(&'static str),
+    #[error("an objection needs {what}")]
+    GroundsMissing {
+        /// The field that would state them.
+        field: &'static str,
+        /// What is missing, in words.
+        what: &'static str,
+    },
 
     /// The objection is not at the step that this needs.
     #[error("objection {objection} is {standing}")]
@@ -297,7 +302,7 @@ impl DeliverableRefusal {
             Self::Chaired(_) => Ground::new("chaired", &rules::R14, Category::Role),
             Self::TextChanged { .. } => Ground::new("text_changed", &rules::R101, Category::Rule),
             Self::RulesetChanged(_) => Ground::new("ruleset_changed", &rules::R04, Category::Rule),
-            Self::GroundsMissing(_) => Ground::new("grounds_missing", &rules::R102, Category::Rule),
+            Self::GroundsMissing { .. } => Ground::new("grounds_missing", &rules::R102, Category::Rule),
             Self::ObjectionStep { .. } => Ground::new("objection_step", &rules::L09, Category::Rule),
             Self::NoConsensus(_) => Ground::new("no_consensus", &rules::R115, Category::Rule),
             Self::Objecting(_) => Ground::new("objecting", &rules::R117, Category::Conflict),
@@ -348,7 +353,7 @@ impl DeliverableRefusal {
             Self::Chaired(_) => "let the chair or the acting chair sign",
             Self::TextChanged { .. } => "open a call on the new text",
             Self::RulesetChanged(_) => "end the call with call.close, and open a new one under the rule set in force",
-            Self::GroundsMissing(_) => {
+            Self::GroundsMissing { .. } => {
                 "state the clause, the reasons, and the change that would resolve it, or that none would"
             }
             Self::ObjectionStep { .. } => "see where the objection stands",
