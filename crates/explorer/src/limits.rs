@@ -50,9 +50,6 @@ pub(crate) const SUBJECTS_SHOWN: usize = 6;
 /// The records that are kept as evidence of a rule that was waived or broken.
 pub(crate) const EVIDENCE: usize = 100;
 
-/// The latest records about a person that are read to learn where they belonged before.
-pub(crate) const MOVES_READ: usize = 100;
-
 /// The most records of a block that its page shows.
 pub(crate) const ENTRIES_MAX: usize = 100;
 

@@ -130,6 +130,9 @@ pub const CALLS_BURST: u32 = 1_000;
 /// Client addresses whose buckets are kept; the fullest give way to new ones.
 pub const CLIENTS_MAX: usize = 8_192;
 
+/// The latest records about a person that are read to learn where they belonged before.
+pub(crate) const MOVES_READ: usize = 100;
+
 /// The most entries that one page of events looks at: reading that many records
 /// takes a core some hundredths of a second.
 pub const EVENTS_SCAN_MAX: u64 = 1_000;

@@ -20,6 +20,7 @@ use crate::{
 
 pub use crate::methods::{
     events::cursor,
+    group::affiliation::at as affiliation,
     ledger::{
         preview::judge as preview,
         record::is_position,

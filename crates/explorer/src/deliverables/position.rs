@@ -4,7 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plenary_procedure::state::{Leave, Participant, PositionState};
+use plenary_procedure::{
+    state::{Leave, Participant, PositionState},
+    values::Pid,
+};
 use plenary_rpc::{
     answer::{CallLine, PositionLine, Registrant},
     json::{Hash, Number},
@@ -13,7 +16,7 @@ use plenary_rpc::{
 use crate::{
     deliverables::{lifecycle::Lifecycle, objection, speaker::Speaker},
     limits,
-    page::{Crowd, File, PageError, PageRequest, format},
+    page::{Crowd, File, PageError, PageRequest, affiliation, format},
 };
 
 /// The position of a participant or an organisation on a text.
@@ -154,10 +157,13 @@ fn silent(
     if asked.is_empty() {
         return Ok(None);
     }
-    // An organisation answers for all of its participants.
-    asked.retain(|(pid, it)| {
-        !spoke.contains(pid.as_str()) && it.organization.as_ref().is_none_or(|own| !spoke.contains(own.0.as_str()))
-    });
-    let shown = asked.iter().take(limits::PEOPLE_SHOWN).map(|(pid, _)| Speaker::at(pid, call.closes.0, request));
-    Ok(Some(Silent { count: asked.len(), shown: shown.collect::<Result<_, _>>()? }))
+    // An organisation answers for all of its participants. Where none has, nobody's past is looked up.
+    let has_organizations = spoke.iter().any(|by| Pid::parse(by).is_none());
+    let mut silent = Vec::new();
+    for (pid, _) in asked.iter().filter(|(pid, _)| !spoke.contains(pid.as_str())) {
+        let own = if has_organizations { affiliation::at(request, pid, call.closes.0)? } else { None };
+        silent.extend(own.is_none_or(|own| !spoke.contains(own.as_str())).then_some(pid));
+    }
+    let shown = silent.iter().take(limits::PEOPLE_SHOWN).map(|pid| Speaker::at(pid, call.closes.0, request));
+    Ok(Some(Silent { count: silent.len(), shown: shown.collect::<Result<_, _>>()? }))
 }

@@ -305,6 +305,17 @@ async fn who_had_left_was_not_asked() {
 }
 
 #[tokio::test]
+async fn an_organisation_answers_for_those_who_were_with_it_then() {
+    let answered = Case::after("use suspensions\n2018-02-02 position carla/delegate");
+    let own = format!("/participants/{}", who("anna"));
+    for (moves, is_silent) in
+        [("2018-02-03 affiliation.change anna", false), ("2018-03-05 affiliation.change anna", true)]
+    {
+        assert_eq!(page(&answered.then(moves), "/deliverables/D1.1").await.links.contains(&own), is_silent, "{moves}");
+    }
+}
+
+#[tokio::test]
 async fn a_related_organisation_need_not_be_on_record() {
     let case = Case::after("use founding\n2017-05-07 organization.register tsb id=ntt related=list:caict,org-1");
     let markup = page(&case, "/organisations/ntt").await;

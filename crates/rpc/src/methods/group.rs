@@ -22,6 +22,7 @@ use crate::{
 };
 
 pub(crate) mod activity;
+pub(crate) mod affiliation;
 pub mod calendar;
 pub mod disclosure;
 pub mod liaison;

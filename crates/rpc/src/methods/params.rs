@@ -109,7 +109,7 @@ impl Kind {
                 "deliverable": { "type": "string", "description": "Records about this deliverable, such as D1.1." },
                 "organization": {
                     "type": "string",
-                    "description": "Records that this organisation or its participants signed, and those about it.",
+                    "description": "Records that this organisation or its participants of that time signed, and those about it.",
                 },
                 "type": {
                     "type": "string",

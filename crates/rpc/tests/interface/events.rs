@@ -11,6 +11,7 @@ use plenary_rpc::{limits, reader::cursor};
 use plenary_tests::{
     node::Node,
     records::{any_record, registration},
+    tables::cases::Case,
 };
 use serde_json::{Value, json};
 use tokio::{
@@ -320,5 +321,18 @@ async fn a_stream_is_refused_with_its_reason() {
     ] {
         let reply = send(&router, get(query, origin)).await;
         assert_eq!((reply.status, reply.error().1), (status, reason), "{query}");
+    }
+}
+
+#[tokio::test]
+async fn what_somebody_has_signed_stays_with_the_organisation_of_that_time() {
+    let case = Case::after("use suspensions\n2018-02-02 position anna\n2018-02-03 affiliation.change anna");
+    let router = open(&case.then("2018-02-04 position anna value=abstain").node);
+    for (organization, day) in [("caict", "2018-02-02"), ("swisscom", "2018-02-04")] {
+        let filter = json!({ "type": "position", "organization": organization });
+        let page = ask(&router, "events_list", json!({ "after": "start", "filter": filter })).await;
+        let days: Vec<&str> =
+            page["events"].as_array().unwrap().iter().map(|it| &it["record"]["time"].as_str().unwrap()[..10]).collect();
+        assert_eq!(days, [day], "{organization}");
     }
 }

@@ -3,13 +3,13 @@
 use plenary_core::{Name, Record, Subject};
 use plenary_procedure::{
     record::RecordType,
-    state::{Deliverable, Meeting, Organization, Participant},
+    state::{Deliverable, Meeting, Organization},
 };
 use serde_json::Value;
 
 use crate::{
     fault::Fault,
-    methods::{ledger::record::RecordLine, noun, subjects},
+    methods::{group::affiliation, ledger::record::RecordLine, noun, subjects},
     reason::Reason,
     view::View,
 };
@@ -76,7 +76,7 @@ fn is_under(subject: &str, above: &str) -> bool {
     subject.strip_prefix(above).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// Whether the organisation or somebody who belongs to it signed a record, or the record is about it or comes from it.
+/// Whether the organisation or somebody who then belonged to it signed a record, or the record is about it or from it.
 fn concerns(view: &dyn View, record: &Record, line: &RecordLine, organization: &Name) -> Result<bool, Fault> {
     let own = format!("organization/{organization}");
     let sources = record.body.get("sources").and_then(Value::as_array).into_iter().flatten();
@@ -88,9 +88,8 @@ fn concerns(view: &dyn View, record: &Record, line: &RecordLine, organization: &
     }
     let Some(group) = &record.group else { return Ok(false) };
     for signer in &record.signers {
-        let found = subjects::state::<Participant>(view, &format!("{group}/participant/{}", signer.who))?;
-        let belongs = found.and_then(|(_, participant)| participant.organization);
-        if belongs.is_some_and(|belongs| belongs.0 == *organization) {
+        let belonged = affiliation::at(view, group.as_str(), signer.who.as_str(), line.time.0)?;
+        if belonged.as_deref() == Some(organization.as_str()) {
             return Ok(true);
         }
     }
