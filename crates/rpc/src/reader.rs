@@ -24,7 +24,7 @@ pub use crate::methods::{
     ledger::{
         preview::judge as preview,
         record::is_position,
-        sequel::{is_voidable, voiding},
+        sequel::{is_voidable, of as sequel},
     },
     method::Context,
     node::validator::epoch,

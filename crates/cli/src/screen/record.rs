@@ -92,7 +92,7 @@ pub fn describe(record: &Record) -> String {
 pub fn sequel(sequel: &Sequel) -> String {
     let void = sequel.voided_by.map(|by| format!("void       by record {by}\n"));
     let rescinded = sequel.rescinded_by.map(|by| format!("taken back by record {by}\n"));
-    let corrections = sequel.corrections.iter().map(|it| {
+    let corrections = sequel.standing_corrections().map(|it| {
         format!("corrected  {} should read {}, by record {}\n", plain(&it.field), plain(&it.value), it.record)
     });
     void.into_iter().chain(rescinded).chain(corrections).collect()

@@ -82,6 +82,17 @@ fn a_record_is_shown_with_what_later_ones_say_of_it() {
 }
 
 #[test]
+fn of_two_corrections_of_a_field_the_later_one_is_said() {
+    let correction = "record.correct tsb record=id:contribution.submit subject=fg-dlt/contribution/DLT-I-001 field=at";
+    let case = Case::after("use rescissions")
+        .then(&format!("2017-09-03 {correction} new.moment=2017-08-30T08:00:00Z"))
+        .then(&format!("2017-09-04 {correction} new.moment=2017-08-31T08:00:00Z"));
+    let show = format!("records show {}", case.last["contribution.submit"]);
+    let text = Desk::new(&serve(&case.node), october).must(&show).data;
+    assert!(text.contains("should read 2017-08-31") && !text.contains("should read 2017-08-30"), "{text}");
+}
+
+#[test]
 fn what_was_voided_is_not_said_never_to_have_been() {
     let void = "2017-09-03 record.void anna+tsb record=id:contribution.submit subject=fg-dlt/contribution/DLT-I-001";
     let case = Case::after("use rescissions").then(void);

@@ -36,7 +36,7 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
                 && !request.is_void(&first.line)
         };
         let is_twice = own.iter().any(repeats);
-        let mark = if request.is_void(&it.line) { Some("void") } else { is_twice.then_some("sent twice") };
+        let mark = request.mark(&it.line).or_else(|| is_twice.then_some("sent twice"));
         (
             RecordRow::of(it.line.clone(), &request.paths, group),
             mark,

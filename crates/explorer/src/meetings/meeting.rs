@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
-use plenary_rpc::answer::{Action, Decision, Document, DueDate, Meeting, Page, Record, RecordLine, Registrant};
+use plenary_rpc::answer::{Action, Decision, Document, DueDate, Meeting, Page, Record, RecordLine, Registrant, Sequel};
 
 use crate::{
     contributions::Excerpt,
@@ -21,6 +21,8 @@ struct MeetingPage {
     meeting: Meeting,
     schedule: Option<Schedule>,
     findings: Vec<Finding>,
+    /// What later records say of its notice.
+    sequel: Sequel,
     contributions: Excerpt,
     present: Vec<Present>,
     has_more_present: bool,
@@ -52,6 +54,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
         findings: notice.as_ref().map_or_default(findings),
+        sequel: notice.map(|notice| request.sequel(&notice.line)).transpose()?.unwrap_or_default(),
         contributions: Excerpt::of(&subject, request)?,
         present: present(request, &meeting, registered.items)?,
         has_more_present: registered.is_truncated,

@@ -29,8 +29,8 @@ pub(crate) struct RecordRow {
     pub(crate) is_about_more: bool,
     /// The rules that it does not meet.
     pub(crate) remarks: Vec<Remark>,
-    /// Whether it was voided; only `PageRequest::rows` looks.
-    pub(crate) is_void: bool,
+    /// That it is void, taken back or corrected; only `PageRequest::rows` looks.
+    pub(crate) mark: Option<&'static str>,
     /// The record.
     pub(crate) id: Hash,
 }
@@ -74,7 +74,7 @@ impl RecordRow {
             about,
             is_about_more,
             remarks: remarks.collect(),
-            is_void: false,
+            mark: None,
             id: line.id,
         }
     }

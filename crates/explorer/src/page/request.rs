@@ -12,7 +12,7 @@ use plenary_rpc::{
     answer::{Group, Named, NodeStatus, Page, Record, RecordLine, Sequel},
     challenge::Requester,
     json::Hash,
-    reader::{Params, Reader, voiding},
+    reader::{self, Params, Reader},
     reason::Reason,
 };
 use serde::de::DeserializeOwned;
@@ -335,17 +335,26 @@ impl<'a> PageRequest<'a> {
     /// Records as lines of a list.
     pub(crate) fn rows(&self, lines: Vec<RecordLine>) -> Vec<RecordRow> {
         let own = self.group.as_ref().map(|group| group.id.as_str());
-        let row = |line| RecordRow { is_void: self.is_void(&line), ..RecordRow::of(line, &self.paths, own) };
+        let row = |line| RecordRow { mark: self.mark(&line), ..RecordRow::of(line, &self.paths, own) };
         lines.into_iter().map(row).collect()
     }
 
     /// What later records say of a record.
     pub(crate) fn sequel(&self, line: &RecordLine) -> Result<Sequel, PageError> {
-        self.ask("ledger_getSequel", &params([("id", line.index.0.into())]))
+        Ok(reader::sequel(self.reader.view(), line)?)
+    }
+
+    /// The same in a word, if they say anything.
+    pub(crate) fn mark(&self, line: &RecordLine) -> Option<&'static str> {
+        match self.sequel(line).ok()? {
+            Sequel { voided_by: Some(_), .. } => Some("void"),
+            Sequel { rescinded_by: Some(_), .. } => Some("taken back"),
+            Sequel { corrections, .. } => (!corrections.is_empty()).then_some("corrected"),
+        }
     }
 
     /// Whether a record was voided.
     pub(crate) fn is_void(&self, line: &RecordLine) -> bool {
-        voiding(self.reader.view(), line).is_ok_and(|by| by.is_some())
+        self.sequel(line).is_ok_and(|sequel| sequel.voided_by.is_some())
     }
 }

@@ -102,6 +102,23 @@ async fn a_correction_stands_beside_what_it_corrects() {
     assert!(page(&case, "/records/meeting.announce").await.links.contains(&correction));
     // The group's establishment stands in the same chain.
     says(&case, "/records/group.establish", &["not Corrected"]).await;
+    says(&case, "/meetings/1", &["In its notice, the field starts.date should read 2017-10-18"]).await;
+    says(&case, "/records", &["Says what is wrong", "Announces", "Corrected", "Appoints"]).await;
+
+    let again = "2017-06-21 record.correct tsb record=id:meeting.announce subject=fg-dlt/group field=starts.date";
+    let case = case.then(&format!("{again} new.date=2017-10-19"));
+    says(&case, "/records/meeting.announce", &["should read 2017-10-19", "not should read 2017-10-18"]).await;
+}
+
+#[tokio::test]
+async fn a_contribution_names_the_corrections_of_its_submission() {
+    let case = Case::after(
+        "use redactions
+        2017-09-02 contribution.submit ben
+        2017-09-03 record.correct tsb record=id:contribution.submit subject=fg-dlt/meeting/1 field=at new.moment=2017-08-30T15:00:00Z",
+    );
+    says(&case, "/contributions/DLT-I-002", &["In its submission, the field at should read 2017-08-30"]).await;
+    says(&case, "/contributions/DLT-I-001", &["not Corrected"]).await;
 }
 
 #[tokio::test]
@@ -149,6 +166,7 @@ async fn a_redaction_shows_the_text_that_stands_in() {
         Case::after(&format!("{redacted}\n2017-09-06 record.rescind tsag/parent record=id:document.redact {subject}"));
     says(&case, "/contributions/DLT-I-001", &["not , redacted", "not Replaced by", &format!("not {stand_in}")]).await;
     says(&case, "/records/document.redact", &["Taken back"]).await;
+    says(&case, "/contributions/DLT-I-001", &["Redacts", "Taken back"]).await;
 }
 
 #[tokio::test]

@@ -42,6 +42,14 @@ pub struct Sequel {
     pub corrections: Vec<CorrectionLine>,
 }
 
+impl Sequel {
+    /// The last correction of each field.
+    pub fn standing_corrections(&self) -> impl Iterator<Item = &CorrectionLine> {
+        let is_last = |it: &&CorrectionLine| self.corrections.iter().rfind(|last| last.field == it.field) == Some(it);
+        self.corrections.iter().filter(is_last)
+    }
+}
+
 /// A correction of one field.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CorrectionLine {
@@ -63,7 +71,11 @@ pub(crate) fn methods() -> Vec<Method> {
 }
 
 fn sequel(view: &dyn View, arguments: &Arguments) -> Result<Sequel, Fault> {
-    let line = record::record(view, arguments)?.line;
+    of(view, &record::record(view, arguments)?.line)
+}
+
+/// What later records say of the one on a line; cheap enough to be asked of each in a list.
+pub fn of(view: &dyn View, line: &RecordLine) -> Result<Sequel, Fault> {
     let mut corrections = Vec::new();
     // A correction is listed under one subject of the record, which its author chooses.
     for subject in &line.subjects {
@@ -75,7 +87,7 @@ fn sequel(view: &dyn View, arguments: &Arguments) -> Result<Sequel, Fault> {
             record: Hash(it.correction.0),
         }));
     }
-    Ok(Sequel { voided_by: voiding(view, &line)?, rescinded_by: rescission(view, &line)?, corrections })
+    Ok(Sequel { voided_by: voiding(view, line)?, rescinded_by: rescission(view, line)?, corrections })
 }
 
 /// Whether records of this type can be voided.
@@ -83,11 +95,11 @@ pub fn is_voidable(record_type: &str) -> bool {
     VOIDABLE.iter().any(|(it, _)| it.as_str() == record_type)
 }
 
-/// The record that voided this one; cheap enough to be asked of each in a list.
+/// The record that voided this one.
 ///
 /// Only a record that is alone in its subject's chain can be voided, so the voiding is the second there. The state does
 /// not tell, since a registration may be made again.
-pub fn voiding(view: &dyn View, line: &RecordLine) -> Result<Option<Hash>, Fault> {
+fn voiding(view: &dyn View, line: &RecordLine) -> Result<Option<Hash>, Fault> {
     let Some((_, kind)) = VOIDABLE.iter().find(|(it, _)| it.as_str() == line.record_type) else { return Ok(None) };
     let begun = line.subjects.iter().filter(|subject| subject.rsplit('/').nth(1) == Some(kind));
     for subject in begun.filter_map(|subject| Subject::parse(subject)) {
