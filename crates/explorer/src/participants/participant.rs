@@ -48,7 +48,10 @@ fn roles(request: &PageRequest<'_>, id: &str) -> Result<Vec<String>, PageError> 
         for holder in role.holders.iter().filter(|holder| holder.participant == id) {
             let until = holder.until.map(|until| format!(" to {}", format::day(&until.to_string())));
             let from = format::day(&holder.since.to_string());
-            let name = format::title(&role.role.replace('/', " "));
+            let name = match role.role.split_once('/') {
+                Some((name, scope)) => format!("{} {scope}", format::title(name)),
+                None => format::title(&role.role),
+            };
             roles.push(format!("{name}, from {from}{}", until.unwrap_or_default()));
         }
     }

@@ -334,6 +334,17 @@ async fn an_organisation_answers_for_those_who_were_with_it_then() {
 }
 
 #[tokio::test]
+async fn what_a_role_is_for_keeps_its_spelling() {
+    let case = Case::after(
+        "use calls
+        2018-01-20 organization.register tsb id=org-1
+        2018-01-20 affiliation.change anna organization=org-1
+        2018-01-21 role.appoint tsb role=delegate who=who:anna scope=org-1 decision.by=organization",
+    );
+    says(&case, &format!("/participants/{}", who("anna")), &["Delegate org-1, from"]).await;
+}
+
+#[tokio::test]
 async fn a_related_organisation_need_not_be_on_record() {
     let case = Case::after("use founding\n2017-05-07 organization.register tsb id=ntt related=list:caict,org-1");
     let markup = page(&case, "/organisations/ntt").await;
