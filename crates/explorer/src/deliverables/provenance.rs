@@ -45,6 +45,8 @@ fn steps(told: &Provenance, request: &PageRequest<'_>) -> Vec<Step> {
             let verb = match verb {
                 "calls" => "asks about".to_owned(),
                 "disposes_of" => "answers".to_owned(),
+                "objects_to" if act.record_type == "determination.challenge" => "against".to_owned(),
+                "withdraws" if act.record_type != "objection.withdraw" => "ends".to_owned(),
                 verb => format::plain(verb),
             };
             bonds.push(format!("{verb} {called}"));
@@ -71,14 +73,20 @@ fn steps(told: &Provenance, request: &PageRequest<'_>) -> Vec<Step> {
 /// What an act is called on its own.
 fn name(act: &ProvenanceAct, id: &str) -> String {
     match act.record_type.as_str() {
+        "contribution.submit" => act.label.clone(),
         "baseline.publish" => format::capital(&called(act, id)),
         "editorial.fix" => "Correction".to_owned(),
         "call.open" => format!("Call {}", act.label),
+        "call.void" => "Call void".to_owned(),
+        "call.close" => "Other rules in force".to_owned(),
         "objection.raise" => format!("Objection {}", act.label),
         "objection.respond" => "Answer".to_owned(),
         "objection.withdraw" => "Withdrawal".to_owned(),
         "determine" if act.label == "approved" => "Agreed by the group".to_owned(),
         "determine" => "Not agreed".to_owned(),
+        "determination.challenge" => format!("Challenge {}", act.label),
+        "challenge.answer" if act.label == "upheld" => "Challenge upheld".to_owned(),
+        "challenge.answer" => "Challenge not upheld".to_owned(),
         "transmit" => "Sent".to_owned(),
         "parent.acknowledge" => "Received".to_owned(),
         _ => format::title(&act.label),
@@ -91,6 +99,7 @@ fn called(act: &ProvenanceAct, id: &str) -> String {
         // Within the deliverable's own page, its number is known.
         "baseline.publish" => act.label.strip_prefix(id).unwrap_or(&act.label).trim().to_owned(),
         "editorial.fix" => "the corrected text".to_owned(),
+        "document.redact" => "the redacted text".to_owned(),
         "determine" => "what was agreed".to_owned(),
         "transmit" => "what was sent".to_owned(),
         _ => act.label.clone(),

@@ -239,6 +239,63 @@ async fn an_open_challenge_is_named_wherever_the_agreement_is() {
     says(&upheld, "/deliverables/D1.1", &["What was determined in call D1.1-C1 stands no more."]).await;
 }
 
+const WAY: &str = "/deliverables/D1.1/provenance";
+
+/// What stands before the rows of its table.
+const TABLE: &str = "Builds on";
+
+#[tokio::test]
+async fn the_way_of_a_text_does_not_end_at_an_agreement_that_was_undone() {
+    let agreed = Case::after("use challenges");
+    let reopened = agreed.then("2018-04-04 deliverable.reopen chair");
+    says(&reopened, WAY, &[TABLE, "Agreed by the group", "Reopened", "Ends what was agreed"]).await;
+
+    let sitting = agreed.then("2018-03-04 determination.challenge anna\n2018-05-28 meeting.open chair meeting=2");
+    says(&sitting, WAY, &[TABLE, "Challenge D1.1-CH-1", "Against what was agreed"]).await;
+    let answer = "2018-05-28 challenge.answer chair";
+    says(&sitting.then(answer), WAY, &[TABLE, "Challenge not upheld", "Settles D1.1-CH-1", "not Ends"]).await;
+    let upheld = sitting.then(&format!("{answer} result=upheld"));
+    says(&upheld, WAY, &[TABLE, "Challenge upheld", "Ends what was agreed, settles D1.1-CH-1"]).await;
+}
+
+#[tokio::test]
+async fn the_way_of_a_text_says_what_has_ended_a_call() {
+    let open = Case::after("use suspensions");
+    for (rows, step, bond) in [
+        ("2018-02-02 call.void chair+tsb", "Call void", "Ends D1.1-C1"),
+        ("2018-02-03 baseline.publish editor version=2 documents=docs:text-2", "Version 2", "ends D1.1-C1"),
+        ("2018-02-03 baseline.publish editor version=2", "Version 2", "not ends D1.1-C1"),
+        (
+            "2018-02-27 ruleset tsag edition=2018 supersedes=id:ruleset\n2018-02-28 call.close tsb",
+            "Other rules in force",
+            "Ends D1.1-C1",
+        ),
+        ("2018-03-02 call.close tsb", "Call D1.1-C1", "not Ends"),
+    ] {
+        says(&open.then(rows), WAY, &[TABLE, step, bond]).await;
+    }
+}
+
+#[tokio::test]
+async fn the_way_of_a_text_has_what_stands_and_nothing_that_was_taken_back() {
+    let stable = Case::after("use calls");
+    let ended = stable.then("2018-01-20 workitem.discontinue chair");
+    says(&ended, WAY, &[TABLE, "Discontinued", "Ends version 1"]).await;
+
+    let sent = stable.then("2018-01-20 contribution.submit anna deliverable=D1.1");
+    says(&sent, WAY, &[TABLE, "DLT-I-001"]).await;
+    let void = "2018-01-21 record.void anna+tsb record=id:contribution.submit subject=fg-dlt/contribution/DLT-I-001";
+    says(&sent.then(void), WAY, &["not DLT-I-001"]).await;
+
+    let redacted = stable.then(
+        "2018-01-20 role.appoint tsb role=privacy-officer who=who:carla
+        2018-01-21 document.redact tsb+carla/privacy-officer document=D1.1 before=manifest:text-1",
+    );
+    says(&redacted, WAY, &[TABLE, "Redaction", "Revises version 1"]).await;
+    let rescission = "2018-01-22 record.rescind tsag/parent record=id:document.redact subject=fg-dlt/deliverable/D1.1";
+    says(&redacted.then(rescission), WAY, &["not Redaction"]).await;
+}
+
 #[tokio::test]
 async fn a_returned_text_is_worked_on_and_agreed_anew() {
     let returned = "use transmission\n2019-08-26 transmit chair+tsb\n2019-09-27 parent.dispose tsag outcome=returned";
@@ -265,6 +322,9 @@ async fn a_call_is_closed_or_suspended_since_its_own_record() {
     says(&Case::after("use publications"), "/deliverables/D1.1", &["Call closed Since 2 March 2018"]).await;
     let suspended = Case::after("use suspensions\n2018-02-10 call.suspend chair");
     says(&suspended, "/deliverables/D1.1", &["Call suspended Since 10 February 2018"]).await;
+    let outdated =
+        "use suspensions\n2018-02-27 ruleset tsag edition=2018 supersedes=id:ruleset\n2018-02-28 call.close tsb";
+    says(&Case::after(outdated), "/deliverables/D1.1", &["Stable text Since 28 February 2018"]).await;
 }
 
 #[tokio::test]
@@ -301,11 +361,33 @@ async fn what_somebody_did_before_they_moved_is_not_their_later_employers() {
 }
 
 #[tokio::test]
+async fn an_organisation_answers_for_those_who_were_with_it_then() {
+    let answered = Case::after("use suspensions\n2018-02-02 position carla/delegate");
+    let own = format!("/participants/{}", who("anna"));
+    for (moves, is_silent) in
+        [("2018-02-03 affiliation.change anna", false), ("2018-03-05 affiliation.change anna", true)]
+    {
+        assert_eq!(page(&answered.then(moves), "/deliverables/D1.1").await.links.contains(&own), is_silent, "{moves}");
+    }
+}
+
+#[tokio::test]
 async fn a_former_officer_stands_with_the_organisation_of_their_time() {
     let moved = "use calls\n2018-01-20 affiliation.change vice/participant";
     says(&Case::after(moved), "/group", &["not CAICT"]).await;
     let former = "use calls\n2018-01-19 role.end vice/participant\n2018-01-20 affiliation.change vice/participant";
     says(&Case::after(former), "/group", &["CAICT"]).await;
+}
+
+#[tokio::test]
+async fn what_a_role_is_for_keeps_its_spelling() {
+    let case = Case::after(
+        "use calls
+        2018-01-20 organization.register tsb id=org-1
+        2018-01-20 affiliation.change anna organization=org-1
+        2018-01-21 role.appoint tsb role=delegate who=who:anna scope=org-1 decision.by=organization",
+    );
+    says(&case, &format!("/participants/{}", who("anna")), &["Delegate org-1, from"]).await;
 }
 
 #[tokio::test]
@@ -320,28 +402,6 @@ async fn who_had_left_was_not_asked() {
     ] {
         assert_eq!(page(&stable.then(&rows), "/deliverables/D1.1").await.links.contains(&own), is_asked, "{rows}");
     }
-}
-
-#[tokio::test]
-async fn an_organisation_answers_for_those_who_were_with_it_then() {
-    let answered = Case::after("use suspensions\n2018-02-02 position carla/delegate");
-    let own = format!("/participants/{}", who("anna"));
-    for (moves, is_silent) in
-        [("2018-02-03 affiliation.change anna", false), ("2018-03-05 affiliation.change anna", true)]
-    {
-        assert_eq!(page(&answered.then(moves), "/deliverables/D1.1").await.links.contains(&own), is_silent, "{moves}");
-    }
-}
-
-#[tokio::test]
-async fn what_a_role_is_for_keeps_its_spelling() {
-    let case = Case::after(
-        "use calls
-        2018-01-20 organization.register tsb id=org-1
-        2018-01-20 affiliation.change anna organization=org-1
-        2018-01-21 role.appoint tsb role=delegate who=who:anna scope=org-1 decision.by=organization",
-    );
-    says(&case, &format!("/participants/{}", who("anna")), &["Delegate org-1, from"]).await;
 }
 
 #[tokio::test]

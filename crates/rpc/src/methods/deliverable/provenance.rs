@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{Name, Object, Subject};
-use plenary_procedure::{record::RecordType, state::Deliverable};
+use plenary_procedure::{document::edition::Edition, record::RecordType, state::Deliverable};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -14,7 +14,10 @@ use crate::{
     limits,
     methods::{
         Arguments, Found, Method, Shown as _,
-        ledger::record::{RecordLine, SignerLine, is_position, read_entry, record_line},
+        ledger::{
+            record::{RecordLine, SignerLine, is_position, read_entry, record_line},
+            sequel,
+        },
         methods, noun,
     },
     reason::Reason,
@@ -46,7 +49,7 @@ pub enum Stage {
     Draft,
     /// The text was called, objected to, answered.
     Call,
-    /// The chair determined whether the group agrees.
+    /// The chair determined whether the group agrees, or that was challenged or reopened.
     Agreement,
     /// It went to the parent group, and what came back.
     Transmission,
@@ -88,7 +91,7 @@ pub struct ProvenanceLink {
 pub(crate) fn methods() -> Vec<Method> {
     methods! {
         /// Where a deliverable's text comes from and what became of it: contributions, versions, calls, objections,
-        /// determinations and transmissions, and how each bears on another.
+        /// determinations, what has undone them, and transmissions, and how each bears on another.
         "deliverable_getProvenance" [Deliverable::ID] [NO_SUCH_GROUP, NO_SUCH_DELIVERABLE] => read provenance;
     }
 }
@@ -117,9 +120,25 @@ struct Part {
     stage: Stage,
     label: String,
     /// What later acts know it by.
-    key: String,
+    keys: Vec<String>,
     /// What it does to earlier ones, each by what that is known by.
     bears: Vec<(&'static str, String)>,
+}
+
+impl Part {
+    fn new(stage: Stage, label: impl Into<String>) -> Self {
+        Self { stage, label: label.into(), keys: Vec::new(), bears: Vec::new() }
+    }
+
+    fn known_as(mut self, key: impl Into<String>) -> Self {
+        self.keys.push(key.into());
+        self
+    }
+
+    fn that(mut self, verb: &'static str, key: impl Into<String>) -> Self {
+        self.bears.push((verb, key.into()));
+        self
+    }
 }
 
 /// A graph in the making.
@@ -145,6 +164,9 @@ impl Graph<'_> {
         let line = record_line(index, file.raw(), outcome);
         let body = &file.record().body;
         let Some(part) = self.part(&line, body) else { return Ok(()) };
+        if self.counts_for_nothing(&line)? {
+            return Ok(());
+        }
         for number in texts(body, "taken") {
             self.take_contribution(number)?;
         }
@@ -153,7 +175,7 @@ impl Graph<'_> {
                 self.links.push(ProvenanceLink { later: line.index, verb: verb.to_owned(), earlier: Number(*earlier) });
             }
         }
-        self.known.insert(part.key, index);
+        self.known.extend(part.keys.into_iter().map(|key| (key, index)));
         let RecordLine { index: number, id: record, record_type, at, signers, .. } = line;
         let act =
             ProvenanceAct { index: number, stage: part.stage, label: part.label, record_type, record, at, signers };
@@ -171,46 +193,87 @@ impl Graph<'_> {
         chain.into_iter().flatten().try_for_each(|index| self.take(index))
     }
 
+    fn counts_for_nothing(&self, line: &RecordLine) -> Result<bool, Fault> {
+        let sequel = sequel::of(self.view, line)?;
+        Ok(sequel.voided_by.or(sequel.rescinded_by).is_some())
+    }
+
     fn part(&self, line: &RecordLine, body: &Object) -> Option<Part> {
-        let number = || line.number.clone().unwrap_or_default();
-        let text = |member: &str| body.get(member).and_then(Value::as_str).unwrap_or_default().to_owned();
-        let part = |stage, label: String, key: &str, bears: &[(&'static str, &str)]| {
-            let bears = bears.iter().map(|(verb, key)| (*verb, (*key).to_owned())).collect();
-            Some(Part { stage, label, key: key.to_owned(), bears })
-        };
-        match RecordType::parse(&line.record_type)? {
-            RecordType::CONTRIBUTION_SUBMIT => part(Stage::Contribution, number(), &number(), &[]),
-            RecordType::BASELINE_PUBLISH => {
-                let version = body.get("version").and_then(Value::as_u64).unwrap_or_default();
-                let uses = texts(body, "taken").map(|number| ("uses", number));
-                let bears: Vec<_> = [("revises", TEXT)].into_iter().chain(uses).collect();
-                part(Stage::Draft, format!("{} version {version}", self.id), TEXT, &bears)
-            }
-            RecordType::EDITORIAL_FIX => part(Stage::Draft, text("kind"), TEXT, &[("revises", TEXT)]),
-            RecordType::CALL_OPEN => part(Stage::Call, number(), &number(), &[("calls", TEXT)]),
-            // One that was taken as a comment has no number.
-            RecordType::OBJECTION_RAISE if line.number.is_some() => {
-                part(Stage::Call, number(), &number(), &[("objects_to", &text("call"))])
-            }
-            RecordType::OBJECTION_RESPOND => {
-                part(Stage::Call, text("objection"), "", &[("answers", &text("objection"))])
-            }
-            RecordType::OBJECTION_WITHDRAW => {
-                part(Stage::Call, text("objection"), "", &[("withdraws", &text("objection"))])
-            }
-            RecordType::OBJECTION_DISPOSE => {
-                part(Stage::Call, text("disposition"), "", &[("settles", &text("objection"))])
-            }
-            RecordType::DETERMINE => {
-                let verb = if text("result") == "approved" { "adopts" } else { "declines" };
-                part(Stage::Agreement, text("result"), AGREEMENT, &[(verb, TEXT), ("settles", &text("call"))])
-            }
-            RecordType::TRANSMIT => part(Stage::Transmission, text("parent_meeting"), SENDING, &[("sends", AGREEMENT)]),
-            RecordType::PARENT_ACKNOWLEDGE => part(Stage::Transmission, text("received"), "", &[("receives", SENDING)]),
-            RecordType::PARENT_DISPOSE => part(Stage::Transmission, text("outcome"), "", &[("disposes_of", SENDING)]),
-            _ => None,
+        let record_type = RecordType::parse(&line.record_type)?;
+        match Edition::of(record_type, body, None).filter(|edition| edition.number == self.id) {
+            Some(edition) => Some(self.part_of_text(record_type, line, body)?.known_as(edition.manifest().to_string())),
+            None => self.part_of_act(record_type, line, body),
         }
     }
+
+    /// The part of a record that brings a text of the deliverable.
+    fn part_of_text(&self, record_type: RecordType, line: &RecordLine, body: &Object) -> Option<Part> {
+        let revision = |label: &str| Part::new(Stage::Draft, label).known_as(TEXT).that("revises", TEXT);
+        Some(match record_type {
+            RecordType::BASELINE_PUBLISH => {
+                let version = body.get("version").and_then(Value::as_u64).unwrap_or_default();
+                let mut part = revision(&format!("{} version {version}", self.id));
+                part.bears.extend(texts(body, "taken").map(|number| ("uses", number.to_owned())));
+                part.bears.extend(fact(line, "call_aborted").map(|call| ("withdraws", call.to_owned())));
+                part
+            }
+            RecordType::EDITORIAL_FIX => revision(text(body, "kind")),
+            // Calls and later versions go on from the text that it stands in for.
+            RecordType::DOCUMENT_REDACT => Part::new(Stage::Draft, "redaction").that("revises", text(body, "before")),
+            _ => return None,
+        })
+    }
+
+    fn part_of_act(&self, record_type: RecordType, line: &RecordLine, body: &Object) -> Option<Part> {
+        let (text, part) = (|member| text(body, member), |stage, label: &str| Part::new(stage, label));
+        // An objection that was taken as a comment has no number.
+        let numbered = |stage| line.number.as_deref().map(|number| part(stage, number).known_as(number));
+        let outcome_of = |call: &str| format!("{AGREEMENT} of {call}");
+        Some(match record_type {
+            RecordType::CONTRIBUTION_SUBMIT => numbered(Stage::Contribution)?,
+            // It is about the successor too.
+            RecordType::WORK_ITEM_DISCONTINUE if text("deliverable") == self.id => {
+                part(Stage::Draft, "discontinued").that("withdraws", TEXT)
+            }
+            RecordType::CALL_OPEN => numbered(Stage::Call)?.that("calls", TEXT),
+            RecordType::CALL_VOID => part(Stage::Call, "void").that("withdraws", text("call")),
+            RecordType::CALL_CLOSE => part(Stage::Call, "aborted").that("withdraws", fact(line, "call_aborted")?),
+            RecordType::OBJECTION_RAISE => numbered(Stage::Call)?.that("objects_to", text("call")),
+            RecordType::OBJECTION_RESPOND => part(Stage::Call, text("objection")).that("answers", text("objection")),
+            RecordType::OBJECTION_WITHDRAW => part(Stage::Call, text("objection")).that("withdraws", text("objection")),
+            RecordType::OBJECTION_DISPOSE => part(Stage::Call, text("disposition")).that("settles", text("objection")),
+            RecordType::DETERMINE => {
+                let verb = if text("result") == "approved" { "adopts" } else { "declines" };
+                let it = part(Stage::Agreement, text("result")).known_as(AGREEMENT).known_as(outcome_of(text("call")));
+                it.that(verb, TEXT).that("settles", text("call"))
+            }
+            RecordType::DETERMINATION_CHALLENGE => numbered(Stage::Agreement)?.that("objects_to", AGREEMENT),
+            RecordType::CHALLENGE_ANSWER => {
+                let answer = part(Stage::Agreement, text("result"));
+                // Another call may have been determined since the challenge was raised.
+                let undone = fact(line, "call").filter(|_| text("result") == "upheld").map(outcome_of);
+                let answer = undone.into_iter().fold(answer, |answer, outcome| answer.that("withdraws", outcome));
+                answer.that("settles", text("challenge"))
+            }
+            RecordType::DELIVERABLE_REOPEN => part(Stage::Agreement, "reopened").that("withdraws", AGREEMENT),
+            RecordType::TRANSMIT => {
+                part(Stage::Transmission, text("parent_meeting")).known_as(SENDING).that("sends", AGREEMENT)
+            }
+            RecordType::PARENT_ACKNOWLEDGE => part(Stage::Transmission, text("received")).that("receives", SENDING),
+            RecordType::PARENT_DISPOSE => part(Stage::Transmission, text("outcome")).that("disposes_of", SENDING),
+            _ => return None,
+        })
+    }
+}
+
+/// A text in a record's body.
+fn text<'b>(body: &'b Object, member: &str) -> &'b str {
+    body.get(member).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// A text among what the rules found.
+fn fact<'l>(line: &'l RecordLine, name: &str) -> Option<&'l str> {
+    line.findings.iter().find_map(|finding| finding.facts.get(name)?.as_str())
 }
 
 /// The texts of a list in a record's body.
