@@ -96,6 +96,11 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    /// The first text of this name among the facts of its findings.
+    pub fn fact(&self, name: &str) -> Option<&str> {
+        self.findings.iter().find_map(|finding| finding.facts.get(name)?.as_str())
+    }
+
     /// Writes the outcome line, with its line feed.
     pub fn to_line(&self) -> Result<Vec<u8>, JsonError> {
         let mut line = OutcomeWriter::default();

@@ -355,7 +355,7 @@ fn abort_call(act: &mut Act<'_>, deliverable: &mut Deliverable) {
     if let Some(call) = &mut deliverable.call {
         call.standing = CallStanding::Aborted;
         let number = call.number.to_string();
-        act.find(&rules::R101, Finding::Noted, [("call_aborted", number.into())]);
+        act.find(&rules::R101, Finding::Noted, [(call::ABORTED, number.into())]);
     }
 }
 

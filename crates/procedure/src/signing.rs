@@ -8,7 +8,7 @@ use crate::{
     record::{Capacity, RecordRefusal, Refusal, Signing},
     rules,
     state::{ChairSigning, Contribution, Organization, Paper, Participant, Role, Validators},
-    values::{Label, Number, Pid, Spelled, Text, text},
+    values::{Label, Number, Pid, Spelled, Text},
 };
 
 pub(crate) fn check(act: &mut Act<'_>) -> Result<(), Stop> {
@@ -218,9 +218,7 @@ fn working_group_of(act: &mut Act<'_>) -> Result<Option<Label>, Stop> {
 fn deliverable_of(act: &mut Act<'_>) -> Result<Option<Label>, Stop> {
     let number = |field: &str| act.field(field).and_then(Number::read);
     let plain = || act.field("deliverable").and_then(Label::parse);
-    let named = plain()
-        .or_else(|| number("call").and_then(|call| text::deliverable_of(&call)))
-        .or_else(|| number("objection").and_then(|objection| text::deliverable_of(&objection)));
+    let named = plain().or_else(|| number("call")?.deliverable()).or_else(|| number("objection")?.deliverable());
     match named {
         Some(deliverable) => Ok(Some(deliverable)),
         None => Ok(paper_of(act)?.and_then(|paper| paper.deliverable).map(|deliverable| deliverable.0)),

@@ -119,7 +119,7 @@ impl ChainRecord<'_> {
 
     /// A fact of the record's findings.
     fn found(&self, name: &str) -> Option<&str> {
-        self.signed.outcome.findings.iter().find_map(|line| line.facts.get(name).and_then(Value::as_str))
+        self.signed.outcome.fact(name)
     }
 
     fn number(&self) -> &str {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use plenary_procedure::{form::example, record::RecordType};
+use plenary_procedure::{form::example, record::RecordType, values::text::deliverable_of};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -79,7 +79,7 @@ pub fn run(session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Probl
 impl Act {
     fn commands(&self) -> Option<Vec<String>> {
         let field = |name: &str| self.fields.get(name).map(quoted);
-        let called = || Some(quoted(self.fields.get("call")?.split('-').next()?));
+        let called = || Some(quoted(deliverable_of(self.fields.get("call")?)));
         let verb = match self.r#type.as_str() {
             "meeting.register" => {
                 return ["onsite", "remote"]

@@ -5,7 +5,7 @@ use plenary_procedure::{
     people::role::RoleName,
     record::{Capacity, RecordType, Signing},
     state::ChairSigning,
-    values::{Edition, Pid},
+    values::{Edition, Pid, text::deliverable_of},
 };
 use plenary_rpc::{answer::Role, json::Time};
 use serde_json::Value;
@@ -340,7 +340,7 @@ fn is_scoped(capacity: Capacity) -> bool {
 fn scope<'a>(request: &SigningRequest<'a>, capacity: Capacity) -> Option<&'a str> {
     let field = |name: &str| request.body.get(name).and_then(Value::as_str);
     let named = SCOPES.iter().filter(|(role, _)| *role == capacity).find_map(|(_, name)| field(name))?;
-    if capacity == Capacity::Editor { named.split('-').next() } else { Some(named) }
+    Some(if capacity == Capacity::Editor { deliverable_of(named) } else { named })
 }
 
 /// The holders of a role now. If the body does not say what the role is for, all who hold such a one: the ledger finds

@@ -1,6 +1,7 @@
 //! The lifecycle of a deliverable: its records, and its status after each of them.
 
 use plenary_core::{Date, Subject};
+use plenary_procedure::deliverable::call::ABORTED;
 use plenary_rpc::{
     answer::{Deliverable, Record},
     json::{Hash, Time},
@@ -195,7 +196,7 @@ fn leads_to(record: &Record, id: &str, before: &str, is_same_text: bool) -> Opti
         "baseline.publish" => Some("drafting"),
         "call.open" => Some("called"),
         "call.void" | "deliverable.reopen" => Some("stable"),
-        "call.close" if record.line.findings.iter().any(|it| it.facts.contains_key("call_aborted")) => Some("stable"),
+        "call.close" if record.line.fact(ABORTED).is_some() => Some("stable"),
         "challenge.answer" if before == "approved" && has("result", "upheld") => Some("stable"),
         "determine" if has("result", "approved") => Some("approved"),
         "determine" => Some("drafting"),

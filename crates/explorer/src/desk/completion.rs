@@ -11,7 +11,7 @@ use plenary_input::{
 use plenary_procedure::{
     record::RecordType as Act,
     state::{IdentityField, Ruleset},
-    values::Pid,
+    values::{Pid, text::deliverable_of},
 };
 use plenary_rpc::answer::{Contribution, Deliverable, Document, Meeting, Registrant};
 use plenary_vault::vault;
@@ -38,7 +38,7 @@ pub(super) fn is_derived(act: Act, field: &str) -> bool {
 
 /// The deliverable that a form names, by itself or in the number of a call or an objection.
 pub(super) fn deliverable(typed: &Typed) -> Option<&str> {
-    ["deliverable", "call", "objection"].iter().find_map(|name| typed.get(name))?.split('-').next()
+    ["deliverable", "call", "objection"].iter().find_map(|name| typed.get(name)).map(deliverable_of)
 }
 
 /// Adds what the ledger knows.

@@ -1,5 +1,7 @@
 //! Links to the pages of subjects and signers.
 
+use plenary_procedure::values::text::deliverable_of;
+
 use crate::page::{Paths, format};
 
 /// What the group is called among other subjects.
@@ -34,10 +36,7 @@ pub(crate) fn to_subject(subject: &str, paths: &Paths, own: Option<&str>) -> Lin
         [kind @ ("decision" | "action" | "liaison" | "proposal"), number] => {
             to((*number).to_owned(), &format!("{kind}s"), number)
         }
-        ["call", number, ..] => {
-            let deliverable = number.rsplit_once("-C").map_or(*number, |(deliverable, _)| deliverable);
-            to(deliverable.to_owned(), "deliverables", deliverable)
-        }
+        ["call", number, ..] => to(deliverable_of(number).to_owned(), "deliverables", deliverable_of(number)),
         ["participant", pid, ..] => to(format!("participant {}", paths.person(pid)), "participants", pid),
         _ => records(subject, &paths),
     }

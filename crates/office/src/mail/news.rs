@@ -1,7 +1,7 @@
 //! Which records are news to others, and in which words.
 
 use plenary_core::{Outcome, Record};
-use plenary_procedure::record::RecordType as Act;
+use plenary_procedure::{deliverable::call::ABORTED, record::RecordType as Act, values::text::deliverable_of};
 
 use crate::subscription::Topic;
 
@@ -39,8 +39,8 @@ impl<'a> News<'a> {
             Act::CALL_SUSPEND => call(field("call")?, "is suspended"),
             Act::CALL_RESUME => call(field("call")?, "goes on"),
             Act::CALL_VOID => call(field("call")?, "is void"),
-            Act::BASELINE_PUBLISH => call(aborted_call(outcome)?, "has ended, since the text was changed"),
-            Act::CALL_CLOSE => call(aborted_call(outcome)?, "has ended, since the rules were changed"),
+            Act::BASELINE_PUBLISH => call(outcome.fact(ABORTED)?, "has ended, since the text was changed"),
+            Act::CALL_CLOSE => call(outcome.fact(ABORTED)?, "has ended, since the rules were changed"),
             Act::DETERMINE => Some(Self { result: field("result"), ..call(field("call")?, "has an outcome")? }),
             Act::DETERMINATION_CHALLENGE => challenge(given?, "is raised"),
             Act::CHALLENGE_ANSWER if field("result")? == "upheld" => challenge(field("challenge")?, "is upheld"),
@@ -61,14 +61,4 @@ impl<'a> News<'a> {
     pub(super) fn deliverable(&self) -> &'a str {
         deliverable_of(self.about)
     }
-}
-
-/// The numbers of a deliverable's calls, objections and challenges begin with its own.
-fn deliverable_of(number: &str) -> &str {
-    number.split_once('-').map_or(number, |(deliverable, _)| deliverable)
-}
-
-/// The call that a record has ended without an outcome (R04, R101).
-fn aborted_call(outcome: &Outcome) -> Option<&str> {
-    outcome.findings.iter().find_map(|finding| finding.facts.get("call_aborted")?.as_str())
 }

@@ -14,8 +14,11 @@ use crate::{
     state::{
         Basis, Call, CallMode, CallStanding, Deliverable, DeliverableStanding, Grant, Meeting, correction::granting,
     },
-    values::{Document, Edition, Label, Number, Text, text},
+    values::{Document, Edition, Label, Number, Text},
 };
+
+/// The fact that names the call which a record has ended without an outcome (rules R04 and R101).
+pub const ABORTED: &str = "call_aborted";
 
 record_types! {
     /// Records that the patent question was asked.
@@ -150,7 +153,7 @@ impl Call {
 /// The deliverable of a call, and the call, which must be its latest.
 pub(crate) fn load(act: &mut Act<'_>, number: &Number) -> Result<(Label, Deliverable, Call), Stop> {
     let problem = "is not the number of a call, such as D1.1-C1";
-    let label = text::deliverable_of(number).ok_or(RecordRefusal::Field { field: "call", problem })?;
+    let label = number.deliverable().ok_or(RecordRefusal::Field { field: "call", problem })?;
     let deliverable = act.require::<Deliverable>(&act.deliverable_subject(&label)?)?;
     match deliverable.call.clone().filter(|call| call.number.0 == *number) {
         Some(call) => Ok((label, deliverable, call)),
@@ -276,7 +279,7 @@ pub(crate) fn close(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: CallClose = act.body()?;
     let (label, mut deliverable, mut call) = load(act, &body.call.0)?;
     if call.is_undetermined() && call.check_ruleset(act.group()?).is_err() {
-        act.find(&rules::R04, Finding::Noted, [("call_aborted", call.number.to_string().into())]);
+        act.find(&rules::R04, Finding::Noted, [(ABORTED, call.number.to_string().into())]);
         call.standing = CallStanding::Aborted;
         deliverable.standing = DeliverableStanding::Stable;
         return store(act, &label, deliverable, call);

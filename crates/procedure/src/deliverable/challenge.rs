@@ -18,7 +18,7 @@ use crate::{
         CallStanding, Challenge, ChallengeGround, ChallengeResult, ChallengeStanding, Decider, Deliverable,
         DeliverableStanding,
     },
-    values::{Document, Number, Text, text},
+    values::{Document, Number, Text},
 };
 
 record_types! {
@@ -149,7 +149,7 @@ fn find_window(act: &mut Act<'_>, call: &Number, since: Moment) -> Result<(), St
 pub(crate) fn answer(act: &mut Act<'_>) -> Result<(), Stop> {
     let body: ChallengeAnswer = act.body()?;
     let problem = "is not the number of a challenge, such as D1.1-CH-1";
-    let label = text::deliverable_of(&body.challenge.0).ok_or(RecordRefusal::Field { field: "challenge", problem })?;
+    let label = body.challenge.0.deliverable().ok_or(RecordRefusal::Field { field: "challenge", problem })?;
     let subject = act.deliverable_subject(&label)?;
     let mut deliverable = act.require::<Deliverable>(&subject)?;
     interest::check(act, &label, &deliverable, None)?;

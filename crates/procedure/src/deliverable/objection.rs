@@ -11,10 +11,7 @@ use crate::{
     record::{Capacity, DeliverableRefusal, GroupRefusal, RecordRefusal, Refusal, misstated},
     rules,
     state::{Deliverable, Issue, Objection, ObjectionStanding, deliverable::Disposition},
-    values::{
-        Document, Edition, Label, Number, Text, Title,
-        text::{deliverable_of, words},
-    },
+    values::{Document, Edition, Label, Number, Text, Title, text::words},
 };
 
 record_types! {
@@ -171,7 +168,7 @@ fn change(
     alter: impl FnOnce(&mut Act<'_>, &Label, &Deliverable, &mut Objection) -> Result<(), Stop>,
 ) -> Result<(), Stop> {
     let problem = "is not the number of an objection, such as D1.1-OBJ-1";
-    let label = deliverable_of(number).ok_or(RecordRefusal::Field { field: "objection", problem })?;
+    let label = number.deliverable().ok_or(RecordRefusal::Field { field: "objection", problem })?;
     let subject = act.deliverable_subject(&label)?;
     let mut deliverable = act.require::<Deliverable>(&subject)?;
     let known = deliverable.objections.iter().position(|objection| objection.number.0 == *number);

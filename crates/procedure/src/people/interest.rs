@@ -24,7 +24,7 @@ use crate::{
     },
     values::{
         document::Document,
-        text::{self, Label, Number, Text},
+        text::{Label, Number, Text},
     },
 };
 
@@ -72,7 +72,7 @@ pub(crate) fn declare(act: &mut Act<'_>) -> Result<(), Stop> {
         (Some(deliverable), None, None) => declare_in_deliverable(act, &deliverable.0, interest)?,
         (None, Some(number), None) => {
             let problem = "is not the number of an objection, such as D1.1-OBJ-1";
-            let label = text::deliverable_of(&number.0).ok_or(RecordRefusal::Field { field: "objection", problem })?;
+            let label = number.0.deliverable().ok_or(RecordRefusal::Field { field: "objection", problem })?;
             declare_in_deliverable(act, &label, interest)?;
         }
         (None, None, Some(number)) => {

@@ -339,6 +339,11 @@ impl Number {
         Self::parse(&ArrayString::<{ Self::BYTES_MAX }>::try_from(parts).ok()?)
     }
 
+    /// The deliverable, if this can be the number of one of its calls, objections or challenges.
+    pub(crate) fn deliverable(&self) -> Option<Label> {
+        Some(deliverable_of(&self.0)).filter(|deliverable| *deliverable != self.as_str()).and_then(Label::parse)
+    }
+
     /// The number.
     pub fn as_str(&self) -> &str {
         &self.0
@@ -436,9 +441,9 @@ pub(crate) fn words(list: impl IntoIterator<Item = String>) -> String {
     if list.is_empty() { "none".to_owned() } else { list.join(", ") }
 }
 
-/// The deliverable in the number of a call or an objection.
-pub(crate) fn deliverable_of(number: &Number) -> Option<Label> {
-    number.as_str().split_once('-').and_then(|(deliverable, _)| Label::parse(deliverable))
+/// The deliverable with which the number of a call, an objection or a challenge begins; its own number stays whole.
+pub fn deliverable_of(number: &str) -> &str {
+    number.split_once('-').map_or(number, |(deliverable, _)| deliverable)
 }
 
 #[cfg(test)]
@@ -450,6 +455,17 @@ mod tests {
         for length in [1, 128, 129, Title::BYTES_MAX] {
             let title = "a".repeat(length);
             assert_eq!(serde_json::to_value(Text(Title::parse(&title).unwrap())).unwrap(), title);
+        }
+    }
+
+    #[test]
+    fn a_number_begins_with_its_deliverable() {
+        //    number, its beginning, whether the rules take it for that of a call, an objection or a challenge
+        for (number, beginning, is_taken) in
+            [("D1.1-C1", "D1.1", true), ("D1.1-OBJ-12", "D1.1", true), ("D1.1", "D1.1", false), ("-C1", "", false)]
+        {
+            assert_eq!(deliverable_of(number), beginning);
+            assert_eq!(Number::parse(number).unwrap().deliverable(), Label::parse(beginning).filter(|_| is_taken));
         }
     }
 

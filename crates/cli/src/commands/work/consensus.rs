@@ -15,7 +15,7 @@ use plenary_procedure::{
     parent::transmission::Transmit,
     record::{Capacity, RecordType, Signing},
     state::{Basis, CallMode, Issue, PositionValue, deliverable::Disposition},
-    values::{Label, Number, Text},
+    values::{Label, Number, Text, text::deliverable_of},
 };
 use plenary_rpc::answer::Deliverable;
 use serde::Serialize;
@@ -92,12 +92,10 @@ pub fn object(args: &ObjectArgs, session: &Session<'_>, screen: &mut Screen<'_>)
 /// Withdraws, answers or disposes of an objection.
 pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Screen<'_>) -> Result<Exit, Problem> {
     let number = |text: &str| parse::<Number>("the objection", text).map(Text);
-    // D1.1-OBJ-1 is an objection to D1.1.
-    let of = |objection: &str| objection.split('-').next().unwrap_or_default().to_owned();
     match verb {
         ObjectionVerb::Withdraw { objection, satisfied_by } => {
             let body = ObjectionWithdraw { objection: number(objection)?, satisfied_by: *satisfied_by };
-            send(RecordType::OBJECTION_WITHDRAW, PARTICIPANT, (&of(objection), &body), (session, screen))
+            send(RecordType::OBJECTION_WITHDRAW, PARTICIPANT, (deliverable_of(objection), &body), (session, screen))
         }
         ObjectionVerb::Reply { objection, file, change, answer_by } => {
             let time = |time: &String| parse("--answer-by", time).map(Text);
@@ -109,7 +107,7 @@ pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Sc
             };
             // Only the chair asks for an answer.
             let usual = if answer_by.is_some() { CHAIR } else { PARTICIPANT };
-            send(RecordType::OBJECTION_RESPOND, usual, (&of(objection), &body), (session, screen))
+            send(RecordType::OBJECTION_RESPOND, usual, (deliverable_of(objection), &body), (session, screen))
         }
         ObjectionVerb::Dispose { objection, disposition, reason } => {
             let body = ObjectionDispose {
@@ -117,7 +115,7 @@ pub fn on_objection(verb: &ObjectionVerb, session: &Session<'_>, screen: &mut Sc
                 disposition: parse_word::<Disposition>("--as-being", disposition)?,
                 reason: document::read(reason, session, screen)?,
             };
-            send(RecordType::OBJECTION_DISPOSE, CHAIR, (&of(objection), &body), (session, screen))
+            send(RecordType::OBJECTION_DISPOSE, CHAIR, (deliverable_of(objection), &body), (session, screen))
         }
     }
 }

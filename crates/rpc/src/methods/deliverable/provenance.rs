@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use plenary_core::{Name, Object, Subject};
-use plenary_procedure::{document::edition::Edition, record::RecordType, state::Deliverable};
+use plenary_procedure::{
+    deliverable::call::ABORTED, document::edition::Edition, record::RecordType, state::Deliverable,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -214,7 +216,7 @@ impl Graph<'_> {
                 let version = body.get("version").and_then(Value::as_u64).unwrap_or_default();
                 let mut part = revision(&format!("{} version {version}", self.id));
                 part.bears.extend(texts(body, "taken").map(|number| ("uses", number.to_owned())));
-                part.bears.extend(fact(line, "call_aborted").map(|call| ("withdraws", call.to_owned())));
+                part.bears.extend(line.fact(ABORTED).map(|call| ("withdraws", call.to_owned())));
                 part
             }
             RecordType::EDITORIAL_FIX => revision(text(body, "kind")),
@@ -237,7 +239,7 @@ impl Graph<'_> {
             }
             RecordType::CALL_OPEN => numbered(Stage::Call)?.that("calls", TEXT),
             RecordType::CALL_VOID => part(Stage::Call, "void").that("withdraws", text("call")),
-            RecordType::CALL_CLOSE => part(Stage::Call, "aborted").that("withdraws", fact(line, "call_aborted")?),
+            RecordType::CALL_CLOSE => part(Stage::Call, "aborted").that("withdraws", line.fact(ABORTED)?),
             RecordType::OBJECTION_RAISE => numbered(Stage::Call)?.that("objects_to", text("call")),
             RecordType::OBJECTION_RESPOND => part(Stage::Call, text("objection")).that("answers", text("objection")),
             RecordType::OBJECTION_WITHDRAW => part(Stage::Call, text("objection")).that("withdraws", text("objection")),
@@ -251,7 +253,7 @@ impl Graph<'_> {
             RecordType::CHALLENGE_ANSWER => {
                 let answer = part(Stage::Agreement, text("result"));
                 // Another call may have been determined since the challenge was raised.
-                let undone = fact(line, "call").filter(|_| text("result") == "upheld").map(outcome_of);
+                let undone = line.fact("call").filter(|_| text("result") == "upheld").map(outcome_of);
                 let answer = undone.into_iter().fold(answer, |answer, outcome| answer.that("withdraws", outcome));
                 answer.that("settles", text("challenge"))
             }
@@ -269,11 +271,6 @@ impl Graph<'_> {
 /// A text in a record's body.
 fn text<'b>(body: &'b Object, member: &str) -> &'b str {
     body.get(member).and_then(Value::as_str).unwrap_or_default()
-}
-
-/// A text among what the rules found.
-fn fact<'l>(line: &'l RecordLine, name: &str) -> Option<&'l str> {
-    line.findings.iter().find_map(|finding| finding.facts.get(name)?.as_str())
 }
 
 /// The texts of a list in a record's body.

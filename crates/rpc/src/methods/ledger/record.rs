@@ -94,6 +94,13 @@ pub struct RecordLine {
     pub findings: Vec<RuleFinding>,
 }
 
+impl RecordLine {
+    /// The first text of this name among the facts of its findings.
+    pub fn fact(&self, name: &str) -> Option<&str> {
+        self.findings.iter().find_map(|finding| finding.facts.get(name)?.as_str())
+    }
+}
+
 /// A record with all that it says.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Record {
