@@ -21,6 +21,7 @@ use crate::{
 
 pub(crate) mod texts;
 mod title;
+mod version;
 
 /// The kinds of subjects that have titles.
 const KINDS: [&str; 8] =

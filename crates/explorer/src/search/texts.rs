@@ -11,10 +11,13 @@ use std::{
 
 use plenary_core::{Digest, Outcome, Record, Subject};
 use plenary_input::isolated;
-use plenary_procedure::{record::RecordType as Act, values::document};
+use plenary_procedure::{document::edition::Edition, record::RecordType as Act, values::document};
 use plenary_rpc::{documents::Documents, reader::Reader, view::View};
 
-use super::title::{described, spaced};
+use super::{
+    title::{described, spaced},
+    version::{Version, Versions},
+};
 use crate::page::{Names, PageRequest};
 
 /// How long a search waits for files that are being read; nobody notices so little.
@@ -33,17 +36,6 @@ const TITLES_MAX: usize = 200_000;
 /// How many of the files that were not here one search looks for again.
 const RETRIED_MAX: usize = 1_000;
 
-/// The types whose files take the place of those before.
-const VERSIONS: [Act; 7] = [
-    Act::CONTRIBUTION_SUBMIT,
-    Act::CONTRIBUTION_REVISE,
-    Act::DOCUMENT_SUBMIT,
-    Act::DOCUMENT_REVISE,
-    Act::BASELINE_PUBLISH,
-    Act::EDITORIAL_FIX,
-    Act::REPORT_SUBMIT,
-];
-
 pub(crate) struct Texts {
     view: Arc<dyn View>,
     /// None where pages are only read.
@@ -56,10 +48,9 @@ pub(crate) struct Texts {
 struct Index {
     /// The first entry of the log that was not looked at.
     next: u64,
-    /// Each file with what it is about, and its entry if it is a version of that.
-    mentions: Vec<(Digest, Subject, Option<u64>)>,
-    /// The entry of each subject's last version.
-    versions: BTreeMap<Subject, u64>,
+    /// Each file with what it is about, and what it is to that.
+    mentions: Vec<(Digest, Subject, Version)>,
+    versions: Versions,
     /// The words of each file, with a space around each.
     words: BTreeMap<Digest, String>,
     /// The words of each title that was given, and of its sources; the subject's state says whether it still stands.
@@ -107,8 +98,8 @@ impl Index {
         let subject = own
             .or_else(|| ["liaison", "deliverable", "meeting"].into_iter().find_map(of_kind))
             .filter(|_| self.mentions.len() < MENTIONS_MAX)?;
-        let version = VERSIONS.contains(&act).then_some(self.next);
-        self.versions.extend(version.map(|entry| (subject.clone(), entry)));
+        let edition = Edition::of(act, &record.body, outcome.number.as_deref());
+        let version = self.versions.note(subject, self.next, act, edition);
         for file in document::named(&record.body) {
             self.mentions.push((file.digest.0, subject.clone(), version));
             self.fresh.push(file.digest.0);
@@ -140,8 +131,8 @@ impl Texts {
         };
         for (file, subject, version) in &index.mentions {
             if index.words.get(file).is_some_and(|words| has_all(words)) && may_read(file) {
-                *subjects.entry(subject.clone()).or_default() |=
-                    version.is_none_or(|entry| index.versions.get(subject) == Some(&entry));
+                let is_current: &mut bool = subjects.entry(subject.clone()).or_default();
+                *is_current = *is_current || index.versions.is_current(&*self.view, subject, *version);
             }
         }
         let is_full = TITLES_MAX <= index.titles.len() || MENTIONS_MAX <= index.mentions.len();
@@ -217,5 +208,67 @@ impl Texts {
             self.lock().words.insert(file, words);
         }
         self.lock().unread = unread;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use plenary_tests::tables::cases::Case;
+
+    use super::*;
+
+    const REDACTION: &str = "document.redact tsb+carla/privacy-officer after=docs:quokka";
+    const RESCISSION: &str = "record.rescind tsag/parent record=id:document.redact";
+
+    /// Holds the files that rows call so to whether they are current; `-` stands before those that are superseded.
+    fn check(case: &Case, files: &str) {
+        let texts = Texts::new(case.node.clone(), None);
+        texts.read();
+        let index = texts.lock();
+        for file in files.split(' ') {
+            let own = index.mentions.iter().filter(|(it, ..)| *it == Digest::of(file.trim_prefix('-').as_bytes()));
+            let found = own.map(|(_, subject, version)| index.versions.is_current(&*texts.view, subject, *version));
+            assert_eq!(Vec::from_iter(found), [!file.starts_with('-')], "{file} in {}", case.name);
+        }
+    }
+
+    #[test]
+    fn an_addendum_is_superseded_with_its_revision() {
+        let case = Case::after("use redactions\n2017-09-02 contribution.addendum anna");
+        check(&case, "contribution addendum");
+        let case =
+            case.then("2017-09-03 contribution.revise anna\n2017-09-04 contribution.corrigendum anna revision=2");
+        check(&case, "-contribution -addendum revision corrigendum");
+    }
+
+    #[test]
+    fn what_stands_in_for_a_text_is_as_current_as_that() {
+        let deliverable = "workitem.adopt chair\n2017-09-03 baseline.publish editor";
+        //    rows, the text that they bring, its subject, what brings the next one
+        for (rows, first, subject, next) in [
+            ("circular.publish tsb", "contribution", "contribution/DLT-I-001", "contribution.revise anna"),
+            ("document.submit tsb", "agenda", "document/DLT-TD-001", "document.revise tsb"),
+            (deliverable, "text-1", "deliverable/D1.1", "baseline.publish editor version=2"),
+        ] {
+            let which = format!("document={} before=manifest:{first}", subject.split_once('/').unwrap().1);
+            let case = Case::after(&format!("use redactions\n2017-09-02 {rows}\n2017-09-05 {REDACTION} {which}"));
+            check(&case, "quokka");
+            check(&case.then(&format!("2017-09-06 {next} documents=docs:numbat")), "-quokka numbat");
+            let rescinded = case.then(&format!("2017-09-06 {RESCISSION} subject=fg-dlt/{subject}"));
+            check(&rescinded, &format!("{first} -quokka"));
+        }
+    }
+
+    #[test]
+    fn agendas_and_reports_supersede_their_own_kind() {
+        let case = Case::after(
+            "use redactions
+            2017-10-01 agenda.publish chair document=doc:quokka
+            2017-10-02 agenda.publish chair revision=2 document=doc:numbat
+            2017-10-17 meeting.open chair
+            2017-10-20 report.submit tsb documents=docs:wombat
+            2017-10-21 report.submit tsb revision=2 documents=docs:bilby",
+        );
+        check(&case, "-quokka numbat -wombat bilby");
     }
 }

@@ -117,6 +117,12 @@ impl Contribution {
         !has_lists && self.allocation.is_none() && self.disposal.is_none() && self.sources.len() <= Self::SOURCES_MAX
     }
 
+    /// Whether this is the manifest of its current revision, or of an addendum or a corrigendum to that.
+    pub fn is_current(&self, manifest: &Digest) -> bool {
+        let mut since = self.parts.iter().rev().take_while(|part| !matches!(part.role, PartRole::Revision(_)));
+        self.manifest.0 == *manifest || since.any(|part| part.manifest.0 == *manifest)
+    }
+
     /// The manifests of all its texts.
     pub(crate) fn manifests(&mut self) -> impl Iterator<Item = &mut Text<Digest>> {
         self.parts.iter_mut().map(|part| &mut part.manifest).chain([&mut self.manifest])

@@ -349,6 +349,11 @@ impl Deliverable {
     pub fn manifest(&self) -> Option<Digest> {
         self.text.map(|(manifest, _)| manifest.0)
     }
+
+    /// Whether this is the manifest of the current version, or of what stands in for that.
+    pub fn is_current(&self, manifest: &Digest) -> bool {
+        self.text.is_some_and(|(own, _)| self.redactions.get(&own).unwrap_or(&own).0 == *manifest)
+    }
 }
 
 /// What an objection is about.
