@@ -181,3 +181,22 @@ impl Mailer {
         Ok(Delivery::Send(Envelope { address, id: id(&own.mail), letter, unsubscribe: Some(format!("{page}/{word}")) }))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use plenary_tests::tables::cases::Case;
+
+    use crate::{Office, Settings};
+
+    pub(super) fn office(case: &Case) -> Office {
+        let settings = Settings {
+            folder: "".into(),
+            origin: "https://ledger.example".into(),
+            sites: [].into(),
+            organization: None,
+            shared_with: None,
+            sends_mail: true,
+        };
+        Office::new(case.node.clone(), None, settings)
+    }
+}

@@ -110,17 +110,22 @@ fn owners(office: &Office, file: &RecordFile) -> BTreeSet<String> {
 /// Those to whom a record is news.
 fn audience(office: &Office, record: &Record, outcome: &Outcome) -> Result<Vec<String>, OfficeError> {
     let (Some(group), Some(news)) = (&record.group, News::of(record, outcome)) else { return Ok(Vec::new()) };
+    let text = || office.reader().state::<Deliverable>(&format!("{group}/deliverable/{}", news.deliverable()));
+    let has_not_signed = |who: &Name| record.signers.iter().all(|it| it.who != *who);
     let people = match news.topic {
-        Topic::Meetings | Topic::Calls | Topic::Reminders => participants(office, group)?,
+        Topic::Meetings | Topic::Reminders => participants(office, group)?,
+        Topic::Calls => {
+            // An organisation may challenge without any participant of its own, and has only so many days to appeal.
+            let challengers = text()?.into_iter().flat_map(|it| it.challenges).map(|it| it.by.0);
+            let others = challengers.filter(|who| Pid::parse(who.as_str()).is_none() && has_not_signed(who));
+            let others = BTreeSet::from_iter(others.map(|who| who.to_string()));
+            participants(office, group)?.into_iter().chain(others).collect()
+        }
         Topic::Signed => vec![news.about.to_owned()],
         Topic::Objections => {
-            let text = office.reader().state::<Deliverable>(&format!("{group}/deliverable/{}", news.deliverable()))?;
-            let meant = text.iter().flat_map(|it| &it.objections).filter(|it| it.number.0.as_str() == news.about);
-            meant
-                .map(|it| &it.signed_by.0)
-                .filter(|who| record.signers.iter().all(|it| it.who != **who))
-                .map(ToString::to_string)
-                .collect()
+            let meant =
+                text()?.into_iter().flat_map(|it| it.objections).filter(|it| it.number.0.as_str() == news.about);
+            meant.map(|it| it.signed_by.0).filter(has_not_signed).map(|who| who.to_string()).collect()
         }
     };
     Ok(people.into_iter().map(|who| if Pid::parse(&who).is_some() { format!("{group}/{who}") } else { who }).collect())
@@ -131,4 +136,30 @@ fn participants(office: &Office, group: &Name) -> Result<Vec<String>, OfficeErro
     let is_there =
         |it: &Participant| it.left.is_none() && it.merged_into.is_none() && it.commitments.contains_key("email");
     Ok(office.reader().all(group.as_str())?.into_iter().filter(is_there).map(|it| it.id).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use plenary_rpc::view::View as _;
+    use plenary_tests::tables::cases::Case;
+
+    use super::*;
+    use crate::mail::tests::office;
+
+    /// The organisations to which the last record is news.
+    fn organizations(case: &Case) -> Vec<String> {
+        let (office, index) = (office(case), case.node.record_index(&case.record).unwrap().unwrap());
+        let (file, outcome) = office.reader().entry(index).unwrap().unwrap();
+        audience(&office, file.record(), &outcome).unwrap().into_iter().filter(|to| !to.contains('/')).collect()
+    }
+
+    #[test]
+    fn an_organisation_is_told_of_the_answer_to_its_challenge() {
+        let answer = "2018-05-28 meeting.open chair meeting=2\n2018-05-28 challenge.answer chair";
+        for (challenger, told) in [("swisscom", &["swisscom"][..]), ("anna", &[])] {
+            let case = Case::after(&format!("use challenges\n2018-03-04 determination.challenge {challenger}"));
+            assert_eq!(organizations(&case), [""; 0]);
+            assert_eq!(organizations(&case.then(answer)), told);
+        }
+    }
 }

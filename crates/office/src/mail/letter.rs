@@ -206,20 +206,12 @@ mod tests {
     use plenary_tests::tables::{cases::Case, rows::who};
 
     use super::*;
-    use crate::Settings;
+    use crate::mail::tests::office;
 
     /// What Anna is told of an event.
     fn told(case: &Case, event: &Event) -> Option<String> {
-        let settings = Settings {
-            folder: "".into(),
-            origin: "https://ledger.example".into(),
-            sites: [].into(),
-            organization: None,
-            shared_with: None,
-            sends_mail: true,
-        };
         let to = Requester::parse(&format!("fg-dlt/{}", who("anna"))).unwrap();
-        Letter::of_event(&Office::new(case.node.clone(), None, settings), &to, event).unwrap().map(|(_, it)| it.text)
+        Letter::of_event(&office(case), &to, event).unwrap().map(|(_, it)| it.text)
     }
 
     /// What she is told of the last record of a type.
