@@ -1,6 +1,7 @@
 //! What is exported is read by what others wrote.
 
 use std::{
+    collections::BTreeSet,
     fs,
     io::{Read as _, Write as _},
     net::TcpStream,
@@ -10,7 +11,11 @@ use std::{
 use plenary_cli::exit::Exit;
 use plenary_core::{hash::Digest, signature::MemberKey};
 use plenary_procedure::state::Visibility;
-use plenary_tests::{keys::secret, node::Mood};
+use plenary_tests::{
+    keys::secret,
+    node::{Mood, Node},
+    records::registration,
+};
 use serde_json::{Value, json};
 use tlog_tiles::{HashReader as _, Tile, TileHashReader, TileReader};
 
@@ -171,6 +176,24 @@ fn pages_lead_to_each_other_without_a_node() {
     let closed = Desk::new(&serve_to(&memory, Visibility::Members), june);
     let told = closed.fails(&format!("export pages {}", closed.path("site").display()), Exit::NotFound);
     assert!(told.contains("does not show / to everybody"), "{told}");
+}
+
+#[test]
+fn a_copy_over_an_earlier_one_is_as_a_new_one() {
+    let memory = Node::with(55);
+    let desk = Desk::new(&serve(&memory), june);
+    let copy = |name: &str| {
+        let folder = desk.path(name);
+        desk.must(&format!("export pages {}", folder.display()));
+        BTreeSet::from_iter(files(&folder, &folder))
+    };
+    let earlier = copy("site");
+    desk.file("site/own.html", "SYNTHETIC");
+    memory.take(&registration(memory.id(), "another"));
+    let mut new = copy("new");
+    assert!(!earlier.is_subset(&new), "no list has other parts: {earlier:?}");
+    new.insert("own.html".into());
+    assert_eq!(Vec::from_iter(copy("site").symmetric_difference(&new)), Vec::<&PathBuf>::new());
 }
 
 #[test]

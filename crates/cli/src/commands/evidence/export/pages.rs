@@ -28,6 +28,9 @@ const LEFT_OUT: [&str; 7] = ["api", "blocks", "calendar.ics", "feed.atom", "netw
 /// The page on which files are verified; the copy has the one that needs no node.
 const VERIFY: &str = "/verify";
 
+/// What the name of a file holds that is a further part of a long list.
+const PART: &str = "+cursor+";
+
 /// The most addresses that lead on to each other.
 const MOVES_MAX: usize = 3;
 
@@ -58,6 +61,7 @@ pub fn run(folder: &Path, session: &Session<'_>, screen: &mut Screen<'_>) -> Res
         }
     }
     copy.forget_documents()?;
+    copy.forget_parts()?;
     let (pages, documents) = (copy.seen.len(), copy.documents.len());
     screen.show(&format!("written    {}: {pages} pages and their files, {documents} documents", folder.display()))?;
     screen.json(&json!({ "folder": folder.display().to_string(), "pages": pages, "documents": documents }))?;
@@ -112,6 +116,22 @@ impl Copy<'_> {
             };
             if is_withdrawn {
                 fs::remove_file(&path).map_err(|error| Problem::file(&path, error))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Deletes the parts of an earlier copy's lists. They begin elsewhere once a list has grown, so each copy would add
+    /// a whole list to the folder.
+    fn forget_parts(&self) -> Result<(), Problem> {
+        let kept: BTreeSet<PathBuf> = self.seen.iter().filter_map(|it| Some(self.folder.join(file_of(it)?))).collect();
+        let is_part = |name: &str| name.contains(PART) && name.ends_with(".html");
+        for folder in kept.iter().filter_map(|path| path.parent()).collect::<BTreeSet<_>>() {
+            for entry in fs::read_dir(folder).map_err(|error| Problem::file(folder, error))?.flatten() {
+                let path = entry.path();
+                if entry.file_name().to_str().is_some_and(is_part) && !kept.contains(&path) {
+                    fs::remove_file(&path).map_err(|error| Problem::file(&path, error))?;
+                }
             }
         }
         Ok(())
