@@ -18,6 +18,7 @@ pub mod ledger;
 pub mod markup;
 pub mod mutation;
 pub mod node;
+pub mod openssh;
 pub mod others;
 pub mod passkey;
 pub mod peer;

@@ -1,10 +1,11 @@
 //! Commands where things did not go the usual way; each ledger is made by rows as in `tests/rules`.
 
 use plenary_cli::exit::Exit;
-use plenary_core::MemberKey;
+use plenary_core::{record::NAMESPACE, signature::sign};
 use plenary_procedure::values::document::manifest;
 use plenary_tests::{
     keys::secret,
+    openssh::is_signed_by,
     tables::{
         cases::Case,
         rows::{document, who},
@@ -133,8 +134,16 @@ fn spare_keys_are_among_the_signers() {
     let replace =
         "key.replace tsb/organization+tsag+tsb/new-key~tsb2+tsb/new-spare~safe who=tsb key=key:tsb2 spare=key:safe";
     let case = Case::after(&format!("use founding\n2018-02-05 {replace}\n2018-02-20 {replace}"));
-    let line =
-        format!("tsb namespaces=\"plenary-record\",valid-after=\"20180221120000Z\" {}", MemberKey::of(&secret("safe")));
-    let signers = exported(&case, "signers");
-    assert!(signers.lines().any(|it| it == line), "{signers}");
+    let desk = Desk::new(&serve(&case.node), october);
+    desk.file("allowed_signers", &exported(&case, "signers"));
+    desk.file("line", "SYNTHETIC\n");
+    desk.file("signature", &sign(&secret("safe"), b"SYNTHETIC\n", NAMESPACE).unwrap());
+    //    who, when, whether `ssh-keygen` takes it
+    for (who, time, is_taken) in [
+        ("tsb", "2018-02-21T12:00:01Z", true),
+        ("tsb", "2018-02-21T11:59:59Z", false),
+        ("tsag", "2018-02-21T12:00:01Z", false),
+    ] {
+        assert_eq!(is_signed_by(&desk.path(""), who, time), is_taken, "{who} at {time}");
+    }
 }

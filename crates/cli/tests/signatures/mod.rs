@@ -1,10 +1,6 @@
 //! What a ledger exports, before `ssh-keygen`, `openssl` and a reader of W3C PROV.
 
-use std::{
-    fs,
-    path::Path,
-    process::{Command, Stdio},
-};
+use std::{fs, path::Path, process::Command};
 
 use plenary_core::{
     checkpoint::Checkpoint,
@@ -13,6 +9,7 @@ use plenary_core::{
     signature::Signature,
     tile::Tile,
 };
+use plenary_tests::openssh::is_signed_by;
 
 /// The entries of a log that was exported as tiles.
 fn entries(log: &Path, size: u64) -> Vec<Vec<u8>> {
@@ -52,15 +49,6 @@ pub(crate) fn check_records(folder: &Path) -> usize {
     assert!(!is_signed_by(folder, "somebody", "2019-10-01T00:00:00Z"));
     assert!(!is_signed_by(folder, "tsag", "2017-04-30T00:00:00Z"));
     checked
-}
-
-fn is_signed_by(folder: &Path, who: &str, time: &str) -> bool {
-    let digits: String = time.chars().filter(char::is_ascii_digit).take(14).collect();
-    let mut command = Command::new("ssh-keygen");
-    command.args(["-Y", "verify", "-f", "allowed_signers", "-I", who, "-n", "plenary-record", "-s", "signature"]);
-    command.args(["-O", &format!("verify-time={digits}Z")]).current_dir(folder);
-    let line = fs::File::open(folder.join("line")).unwrap();
-    command.stdin(line).stdout(Stdio::null()).stderr(Stdio::null()).status().unwrap().success()
 }
 
 fn checkpoint(folder: &Path) -> Checkpoint {
