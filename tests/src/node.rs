@@ -68,7 +68,7 @@ struct Inner {
     chains: BTreeMap<Subject, Vec<u64>>,
     blocks: Vec<BlockView>,
     mood: Mood,
-    erased: BTreeSet<Digest>,
+    erased: BTreeMap<Digest, Digest>,
     contradictions: Vec<ContradictionView>,
     /// The validators that are in force.
     in_force: Vec<&'static str>,
@@ -134,7 +134,7 @@ impl Node {
             chains: BTreeMap::new(),
             blocks: Vec::new(),
             mood: Mood::Well,
-            erased: BTreeSet::new(),
+            erased: BTreeMap::new(),
             contradictions: Vec::new(),
             in_force: validators.names.to_vec(),
             planted: BTreeSet::new(),
@@ -347,9 +347,9 @@ impl Node {
         *inner.in_force.iter_mut().find(|validator| **validator == old).unwrap() = new;
     }
 
-    /// Erases a document.
-    pub fn erase(&self, digest: Digest) {
-        self.inner.lock().unwrap().erased.insert(digest);
+    /// Erases a document, as a node does once it has read the redaction with the id `by`.
+    pub fn erase(&self, digest: Digest, by: Digest) {
+        self.inner.lock().unwrap().erased.insert(digest, by);
     }
 
     /// Has a validator sign two prevotes in this round.

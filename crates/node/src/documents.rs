@@ -128,7 +128,7 @@ impl Documents {
         let (awaited, view) = self.awaited_and_view(digest)?;
         let mentions = view.mentions(digest, MENTIONS_MAX)?;
         let named_by = owner_of(&view, &mentions)?;
-        let is_erased = Erasure::find(&view, &mentions)?.is_some();
+        let erased_by = Erasure::find(&view, &mentions)?.map(|erasure| erasure.record);
         drop(view);
         let named = mentions.iter().filter(|mention| mention.fate != Fate::Erased).map(|mention| mention.index);
         let now = clock::now();
@@ -137,7 +137,7 @@ impl Documents {
         let waits_for = owner.flatten().zip(awaited);
         let is_beyond = |(owner, bytes): (Name, u64)| !memory.usage.has_room(&owner, bytes, self.quota_per_owner);
         let is_beyond_share = named_by.or(waits_for).is_some_and(is_beyond);
-        let is_wanted = !mentions.is_empty() && !is_erased;
+        let is_wanted = !mentions.is_empty() && erased_by.is_none();
         if is_wanted {
             memory.watch(digest, now);
         }
@@ -147,7 +147,7 @@ impl Documents {
         let seats = schedule.current.seats.iter();
         let names = seats.filter(|seat| holders.contains(&seat.peer)).map(|seat| seat.validator.name.clone());
         let (named, holders, kept_by_others) = (named.collect(), names.collect(), Vec::new());
-        Ok(DocumentView { named, is_erased, awaited, holders, is_beyond_share, kept_by_others, is_partial })
+        Ok(DocumentView { named, erased_by, awaited, holders, is_beyond_share, kept_by_others, is_partial })
     }
 
     /// The validators that keep a list with names, if that is what `named` name and this node is not among them.
@@ -164,11 +164,11 @@ impl Documents {
         (!is_own).then(|| theirs().map(|seat| seat.validator.name.clone()).collect())
     }
 
-    /// Whether the ledger has erased a document, which is then given to nobody; it may still be here.
-    pub(crate) fn is_erased(&self, digest: &Digest) -> Result<bool, StoreError> {
+    /// The redaction that has erased a document, which is then given to nobody; it may still be here.
+    pub(crate) fn erased_by(&self, digest: &Digest) -> Result<Option<Digest>, StoreError> {
         self.read_on()?;
         let view = self.shared.store.view()?;
-        Ok(Erasure::find(&view, &view.mentions(digest, 0)?)?.is_some())
+        Ok(Erasure::find(&view, &view.mentions(digest, 0)?)?.map(|erasure| erasure.record))
     }
 
     /// The entries that name a document, from the `from`-th on, at most `limit`.

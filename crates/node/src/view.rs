@@ -346,13 +346,17 @@ impl View for NodeView {
 
     fn offers(&self, digest: &Digest) -> Result<bool, ViewError> {
         let documents = &self.documents;
-        if documents.shelf.size(digest).is_none() || documents.is_erased(digest).map_err(unreadable)? {
+        if documents.shelf.size(digest).is_none() || self.erased_by(digest)?.is_some() {
             return Ok(false);
         }
         let named = documents.naming(digest, 0, MENTIONS_MAX).map_err(unreadable)?;
         let found =
             Readable::find(self, digest, &named, documents.default_readers).map_err(|_| ViewError::Unreadable)?;
         Ok(found.is_some_and(|found| found.visibility == Visibility::Public))
+    }
+
+    fn erased_by(&self, digest: &Digest) -> Result<Option<Digest>, ViewError> {
+        self.documents.erased_by(digest).map_err(unreadable)
     }
 
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError> {

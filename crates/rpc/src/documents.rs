@@ -189,7 +189,7 @@ impl Documents {
                 Ok((known, size, documents.shelf.begun(&digest), public.map(|readable| readable.document)))
             })
             .await?;
-        let mut response = match (known.is_erased, size) {
+        let mut response = match (known.erased_by.is_some(), size) {
             (true, _) => StatusCode::GONE.into_response(),
             (false, Some(_)) => {
                 conditions::unmet(&parts.headers, &format!("\"{digest}\"")).unwrap_or(StatusCode::OK).into_response()
@@ -197,7 +197,7 @@ impl Documents {
             (false, None) => StatusCode::NOT_FOUND.into_response(),
         };
         let headers = response.headers_mut();
-        match (size.filter(|_| !known.is_erased), &document) {
+        match (size.filter(|_| known.erased_by.is_none()), &document) {
             (Some(size), Some(document)) => describe_file(headers, document, size),
             (Some(size), None) => set_header(headers, header::CONTENT_LENGTH.as_str(), &size.to_string()),
             (None, _) => set_header(headers, UPLOAD_OFFSET, &begun.to_string()),
@@ -256,8 +256,9 @@ impl Documents {
     fn known(&self, digest: &Digest) -> Result<DocumentView, Box<Response>> {
         let known = self.view.document(digest);
         let known = known.map_err(|error| refusal(StatusCode::SERVICE_UNAVAILABLE, error.into()))?;
-        if known.is_erased {
-            let fault = Fault::new(Reason::DOCUMENT_ERASED, "the document was erased by a record");
+        if let Some(record) = known.erased_by {
+            let mut fault = Fault::new(Reason::DOCUMENT_ERASED, "the document was erased by a record");
+            fault.data.facts.insert("record".to_owned(), record.to_string().into());
             return Err(refusal(StatusCode::GONE, fault));
         }
         Ok(known)

@@ -316,8 +316,8 @@ pub struct ContradictionView {
 pub struct DocumentView {
     /// The entries that name it, in their order.
     pub named: Vec<u64>,
-    /// Whether a record had it erased, which is for good.
-    pub is_erased: bool,
+    /// The redaction that has erased it, unless that was taken back.
+    pub erased_by: Option<Digest>,
     /// Its size, if a record names it that was sent here and waits for a block.
     pub awaited: Option<u64>,
     /// The validators that hold it, as far as this node has asked them.
@@ -499,6 +499,9 @@ pub trait View: Send + Sync + 'static {
 
     /// Whether a document is here, and for everybody to read.
     fn offers(&self, digest: &Digest) -> Result<bool, ViewError>;
+
+    /// The redaction that has erased a document; unlike `document`, this has the node ask nobody who holds it.
+    fn erased_by(&self, digest: &Digest) -> Result<Option<Digest>, ViewError>;
 
     /// How many documents the ledger names, when they were last counted; none before that.
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError>;

@@ -259,7 +259,7 @@ impl View for Node {
             let entries = (0..).zip(&inner.ledger.memory.entries);
             let named = entries.filter(|(_, entry)| names(entry)).map(|(index, _)| index).collect();
             let holders = self.profile.holders.iter().map(|validator| name(validator)).collect();
-            DocumentView { named, holders, is_erased: inner.erased.contains(digest), ..DocumentView::default() }
+            DocumentView { named, holders, erased_by: inner.erased.get(digest).copied(), ..DocumentView::default() }
         })
     }
 
@@ -269,7 +269,11 @@ impl View for Node {
     }
 
     fn offers(&self, digest: &Digest) -> Result<bool, ViewError> {
-        self.read(|inner| self.profile.offers_documents && !inner.erased.contains(digest))
+        self.read(|inner| self.profile.offers_documents && !inner.erased.contains_key(digest))
+    }
+
+    fn erased_by(&self, digest: &Digest) -> Result<Option<Digest>, ViewError> {
+        self.read(|inner| inner.erased.get(digest).copied())
     }
 
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError> {

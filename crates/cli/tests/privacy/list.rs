@@ -81,6 +81,9 @@ impl List {
         for node in VALIDATORS {
             let told = office.fails(node, &["document", "get", &self.digest.to_string()], 6);
             assert!(told.contains("the document was erased by a record"), "{node}: {told}");
+            let id = told.lines().find_map(|line| line.trim().strip_prefix("record ")).unwrap();
+            let redaction = office.must(node, &["records", "show", id]);
+            assert!(redaction.said().contains("document.redact"), "{node}: {}", redaction.said());
             let told = self.with_file(office, |file| office.fails(node, &["document", "put", file], 6));
             assert!(told.contains("the document was erased by a record"), "{node}: {told}");
         }

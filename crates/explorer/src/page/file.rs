@@ -20,6 +20,8 @@ pub(crate) struct File {
     pub(crate) digest: String,
     /// Where the visitor gets it from this node; none if it is not here, or not for them.
     pub(crate) path: Option<String>,
+    /// The page of the redaction that has erased it, which names what stands in its place.
+    pub(crate) redaction: Option<String>,
     /// What it says, if it is a short text and the visitor has signed in.
     pub(crate) text: Option<String>,
 }
@@ -32,7 +34,10 @@ impl File {
             || visitor.is_some_and(|it| it.workplace.documents.size_for(it.member(), digest).is_some());
         let reader = visitor.filter(|_| document.media_type.0.as_str() == "text/plain");
         let bytes = reader.and_then(|it| it.workplace.documents.read_for(it.member(), digest, SHOWN_BYTES_MAX));
+        let erased_by = if is_offered { None } else { request.reader.view().erased_by(digest)? };
         Ok(Self {
+            // It is gone from the pages of the past too, which do not have that record.
+            redaction: erased_by.map(|record| request.paths.at(None).to("records", record)),
             name: document.name.as_ref().map_or_else(|| "File without a name".to_owned(), ToString::to_string),
             media_type: document.media_type.to_string(),
             size: size(document.bytes),

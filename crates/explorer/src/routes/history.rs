@@ -262,6 +262,10 @@ impl View for HistoricalView {
         self.present.offers(digest)
     }
 
+    fn erased_by(&self, digest: &Digest) -> Result<Option<Digest>, ViewError> {
+        self.present.erased_by(digest)
+    }
+
     fn documents(&self) -> Result<Option<DocumentCounts>, ViewError> {
         self.present.documents()
     }

@@ -21,7 +21,7 @@ use std::{
 use axum::{Router, body::Body, http::Request, response::Response};
 use http_body_util::BodyExt as _;
 use plenary_core::hash::Digest;
-use plenary_rpc::view::ViewError;
+use plenary_rpc::view::{View as _, ViewError};
 use plenary_tests::{
     markup::Markup,
     node::{Mood, Node},
@@ -297,10 +297,13 @@ async fn a_document_is_offered_where_the_node_hands_it_out() {
     let router = open(&view);
     let file = format!("/documents/{digest}");
     assert!(Markup::read(&get(&router, &page).await.body).links.contains(&file));
-    view.erase(digest);
-    let markup = Markup::read(&get(&router, &page).await.body);
-    let told = format!("5 bytes; not public here, members use plenary document get {digest}");
-    assert!(!markup.links.contains(&file) && markup.text.contains(&told), "{}", markup.text);
+    let redaction = Digest::of(b"redaction");
+    view.erase(digest, redaction);
+    for page in [format!("{page}?as_of={}", view.head().unwrap().height), page] {
+        let markup = Markup::read(&get(&router, &page).await.body);
+        assert!(!markup.links.contains(&file) && markup.links.contains(&format!("/records/{redaction}")), "{page}");
+        assert!(markup.text.contains("5 bytes; erased") && !markup.text.contains("document get"), "{}", markup.text);
+    }
 }
 
 #[tokio::test]

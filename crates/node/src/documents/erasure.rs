@@ -1,6 +1,6 @@
 //! Erasures: a redacted file is out of use at once, and destroyed 14 days later unless the redaction is taken back.
 
-use plenary_core::time::Moment;
+use plenary_core::{hash::Digest, time::Moment};
 use plenary_procedure::{correction::rescission, execute::Base as _, state::correction::Rescission};
 use plenary_store::{Error as StoreError, Fate, Mention, View};
 
@@ -10,6 +10,8 @@ use crate::documents::mentions::AcceptedRecord;
 pub(crate) struct Erasure<'m> {
     /// The redaction.
     pub(crate) by: &'m Mention,
+    /// Its id.
+    pub(crate) record: Digest,
     /// The ledger time from which on the file is destroyed.
     pub(crate) destroyed_from: Moment,
 }
@@ -22,7 +24,7 @@ impl<'m> Erasure<'m> {
             let Some(redaction) = AcceptedRecord::read(&entry) else { continue };
             if !is_rescinded(view, &redaction)? {
                 let destroyed_from = rescission::final_since(redaction.outcome.time);
-                return Ok(Some(Self { by, destroyed_from }));
+                return Ok(Some(Self { by, record: redaction.id, destroyed_from }));
             }
         }
         Ok(None)

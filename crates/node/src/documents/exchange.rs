@@ -192,7 +192,7 @@ impl DocumentExchange {
 
     /// Validators keep the documents for the group, but for lists with names; a node without a seat gets what everybody may read.
     fn may_have(&self, peer: PeerName, digest: &Digest) -> bool {
-        if self.documents.is_erased(digest).unwrap_or(true) {
+        if !matches!(self.documents.erased_by(digest), Ok(None)) {
             return false;
         }
         let schedule = self.documents.shared.schedule();

@@ -32,7 +32,7 @@ impl Documents {
         let (digest, size) = (Digest::of(bytes), u64::try_from(bytes.len()).unwrap_or(u64::MAX));
         let cannot_keep = |_| Fault::new(Reason::NO_ROOM, "the node cannot keep the text");
         let known = self.view.document(&digest)?;
-        if known.is_erased {
+        if known.erased_by.is_some() {
             return Err(Fault::new(Reason::DOCUMENT_ERASED, "the same text was erased by a record"));
         }
         if self.holds(&digest, known.named.is_empty().then_some(writer)).map_err(cannot_keep)? {

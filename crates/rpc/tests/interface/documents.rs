@@ -328,10 +328,13 @@ async fn what_was_erased_does_not_come_back() {
     let node = Node::open(Visibility::Public);
     let digest = node.name(b"personal", "circular.publish", ("secretariat", "tsb"));
     assert_eq!(node.put(&digest, b"personal").await.status, 201);
-    node.view.erase(digest);
+    let redaction = Digest::of(b"redaction");
+    node.view.erase(digest, redaction);
     for method in ["GET", "PUT"] {
         let gone = node.ask(method, &format!("/documents/{digest}"), &[], b"personal").await;
         assert_eq!((gone.status, gone.reason().as_str()), (410, "document_erased"), "{method}");
+        let said = String::from_utf8_lossy(&gone.body);
+        assert!(said.contains(&format!("\"record\":\"{redaction}\"")), "{method}: {said}");
     }
 }
 
