@@ -7,6 +7,7 @@ use crate::page::{Layout, PageError, PageRequest, filters};
 
 pub(crate) mod agenda;
 pub(crate) mod meeting;
+pub(crate) mod report;
 pub(crate) mod schedule;
 
 #[derive(Template)]

@@ -15,6 +15,7 @@ pub(crate) mod offer;
 pub(crate) mod offices;
 pub(crate) mod record_row;
 pub(crate) mod request;
+pub(crate) mod story;
 pub(crate) mod version;
 pub(crate) mod visitor;
 pub(crate) mod wording;
@@ -29,6 +30,7 @@ pub(crate) use self::{
     link::Link,
     record_row::RecordRow,
     request::{Names, PageRequest},
+    story::Story,
     version::Version,
     visitor::{Visitor, Workplace},
 };

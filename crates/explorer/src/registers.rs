@@ -1,11 +1,15 @@
 //! Decisions, actions, liaison statements and proposals: a list of each, and a page of each one with its documents.
+//!
+//! The documents of the series have such a list too, and a page of their own kind.
 
 use askama::Template;
 use plenary_procedure::record::RecordType as Act;
-use plenary_rpc::answer::{Action, Decision, Liaison, Named, Page, Proposal, RecordLine};
+use plenary_rpc::answer::{Action, Decision, Document, Liaison, Named, Page, Proposal, RecordLine};
 use serde::de::DeserializeOwned;
 
 use crate::page::{Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, offer, request::params};
+
+pub(crate) mod paper;
 
 /// What is said of one of them.
 pub(crate) struct Entry {
@@ -22,6 +26,16 @@ pub(crate) trait Registered: Named + DeserializeOwned {
     const WORDS: (&'static str, &'static str);
 
     fn entry(self, request: &PageRequest<'_>) -> Entry;
+}
+
+impl Registered for Document {
+    const WORDS: (&'static str, &'static str) = ("document", "Documents");
+
+    fn entry(self, _: &PageRequest<'_>) -> Entry {
+        let (standing, kind) = (paper::standing(&self).to_owned(), paper::kind(&self));
+        let detail = format!("{kind} of meeting {}, revision {}", self.meeting, self.revision);
+        Entry { id: self.id, title: self.title, standing, detail, offers: Vec::new() }
+    }
 }
 
 impl Registered for Decision {

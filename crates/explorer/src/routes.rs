@@ -14,7 +14,7 @@ use axum::{
 };
 use plenary_core::Height;
 use plenary_rpc::{
-    answer::{Action, Decision, Liaison, Proposal},
+    answer::{Action, Decision, Document, Liaison, Proposal},
     openrpc,
     reader::{Context, Params, Reader},
     session::Session,
@@ -93,6 +93,8 @@ fn page(request: &PageRequest<'_>, texts: Option<&Arc<Texts>>) -> Result<String,
         ["meetings"] => meetings::page(request),
         ["meetings", id] => meeting::page(request, id),
         ["meetings", id, "agenda"] => meetings::agenda::page(request, id),
+        ["papers"] => registers::page::<Document>(request, &[]),
+        ["papers", id] => registers::paper::page(request, id),
         ["decisions", rest @ ..] => registers::page::<Decision>(request, rest),
         ["actions", rest @ ..] => registers::page::<Action>(request, rest),
         ["liaisons", rest @ ..] => registers::page::<Liaison>(request, rest),
@@ -138,6 +140,8 @@ fn source(request: &PageRequest<'_>) -> Result<Box<RawValue>, PageError> {
         ["rules", id] => ("rule_get", params([("id", (*id).into())])),
         ["meetings"] => ("meeting_list", request.of_group()),
         ["meetings", id] | ["meetings", id, "agenda"] => ("meeting_get", request.of_id(id)),
+        ["papers"] => ("document_list", request.of_group()),
+        ["papers", id] => ("document_get", request.of_id(id)),
         ["decisions"] => ("decision_list", request.of_group()),
         ["decisions", id] => ("decision_get", request.of_id(id)),
         ["actions"] => ("action_list", request.of_group()),

@@ -147,3 +147,18 @@ fn spare_keys_are_among_the_signers() {
         assert_eq!(is_signed_by(&desk.path(""), who, time), is_taken, "{who} at {time}");
     }
 }
+
+#[test]
+fn a_document_is_shown_with_what_its_meeting_did_with_it() {
+    let case = Case::after(
+        "use papers
+        2017-10-02 document.submit tsb
+        2017-10-17 meeting.open chair
+        2017-10-18 document.dispose chair disposition=agreed",
+    );
+    let desk = Desk::new(&serve(&case.node), october);
+    let text = desk.must("document show DLT-TD-001").data;
+    assert!(text.lines().any(|line| line.contains("disposed of") && line.ends_with(" agreed")), "{text}");
+    let json: Value = serde_json::from_str(&desk.must("document show DLT-TD-001 --json").data).unwrap();
+    assert_eq!(json["disposal"]["record"], case.record.to_string(), "{json}");
+}

@@ -23,6 +23,7 @@ use crate::{
         signers,
         typed::{LISTS, Typed},
     },
+    meetings::report,
     page::{Layout, PageError, PageRequest, Version, Visitor, error::told, filters, format::capital, wording},
 };
 
@@ -100,7 +101,7 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor, word: &str, sen
         controls: show(usual)?,
         more: show(more)?,
         lists: typed.one(LISTS).to_owned(),
-        beside: beside(request, &typed).unwrap_or_default(),
+        beside: beside(request, act, &typed).unwrap_or_default(),
         limit: request.node.document_bytes_max.map_or(u64::MAX, |limit| limit.0),
         has_command: request.offices.obstacle(act).is_none(),
         act,
@@ -124,7 +125,10 @@ fn zone(request: &PageRequest<'_>, act: RecordType, typed: &Typed) -> String {
 }
 
 /// The exchange about an objection, or else the text in question.
-fn beside(request: &PageRequest<'_>, typed: &Typed) -> Option<Vec<Version>> {
+fn beside(request: &PageRequest<'_>, act: RecordType, typed: &Typed) -> Option<Vec<Version>> {
+    if act == RecordType::REPORT_APPROVE {
+        return Some(vec![report::latest(request, &request.noun(typed.get("meeting")?).ok()?).ok()??]);
+    }
     let lifecycle = Lifecycle::read(request, completion::deliverable(typed)?).ok()?;
     let Some(id) = typed.get("objection") else {
         return Some(lifecycle.versions(request).ok()?.into_iter().take(1).collect());

@@ -8,9 +8,10 @@ use plenary_rpc::answer::{Action, Decision, Document, DueDate, Meeting, Page, Re
 use crate::{
     contributions::Excerpt,
     limits,
-    meetings::schedule::Schedule,
+    meetings::{report, schedule::Schedule},
     page::{
-        Finding, Layout, Link, PageError, PageRequest, RecordRow, affiliation, filters, format, offer, request::params,
+        File, Finding, Layout, Link, PageError, PageRequest, RecordRow, affiliation, filters, format, offer,
+        request::params,
     },
 };
 
@@ -26,6 +27,7 @@ struct MeetingPage {
     contributions: Excerpt,
     present: Vec<Present>,
     has_more_present: bool,
+    report_files: Vec<File>,
     documents: Vec<Document>,
     decisions: Vec<Decision>,
     actions: Vec<Action>,
@@ -58,6 +60,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         contributions: Excerpt::of(&subject, request)?,
         present: present(request, &meeting, registered.items)?,
         has_more_present: registered.is_truncated,
+        report_files: report::latest(request, &meeting)?.map_or_default(|it| it.files),
         documents: request.all::<Document>()?.items.into_iter().filter(|document| document.meeting == id).collect(),
         decisions: request.all::<Decision>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
         actions: request.all::<Action>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),

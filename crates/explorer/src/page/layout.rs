@@ -28,9 +28,10 @@ pub(crate) const PAGES: &[(&str, &str)] = &[
 ];
 
 /// Those that show a group, and nothing where none is meant.
-pub(crate) const OF_GROUP: [&str; 10] = [
+pub(crate) const OF_GROUP: [&str; 11] = [
     "search",
     "group",
+    "papers",
     "decisions",
     "actions",
     "liaisons",

@@ -32,6 +32,7 @@ pub(crate) fn to_subject(subject: &str, paths: &Paths, own: Option<&str>) -> Lin
         ["ruleset"] => Link { label: "the rule set".to_owned(), path: paths.page("rules") },
         ["meeting", label, ..] => to(format!("meeting {label}"), "meetings", label),
         ["contribution", number, ..] => to((*number).to_owned(), "contributions", number),
+        ["document", number, ..] => to((*number).to_owned(), "papers", number),
         ["deliverable", number, ..] => to((*number).to_owned(), "deliverables", number),
         [kind @ ("decision" | "action" | "liaison" | "proposal"), number] => {
             to((*number).to_owned(), &format!("{kind}s"), number)

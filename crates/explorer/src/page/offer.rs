@@ -5,7 +5,7 @@ use plenary_procedure::{
     state::{self, IdentityField, Mode, Registration},
 };
 use plenary_rpc::{
-    answer::{Contribution, Liaison, Meeting, Participant, Record},
+    answer::{Contribution, Document, Liaison, Meeting, Participant, Record},
     reader::is_voidable,
 };
 
@@ -30,6 +30,7 @@ pub(crate) fn of_meeting(request: &PageRequest<'_>, meeting: &Meeting) -> Vec<Li
         (is_on, Act::MEETING_REGISTER),
         (is_on && registration(request, &meeting.id, None).is_some(), Act::MEETING_UNREGISTER),
         (is_on, Act::CONTRIBUTION_SUBMIT),
+        (meeting.cancelled.is_none(), Act::DOCUMENT_SUBMIT),
         (is_on, Act::AGENDA_PUBLISH),
         (is_on, Act::MEETING_AMEND),
         (is_on && !has_begun, Act::MEETING_CANCEL),
@@ -63,6 +64,20 @@ pub(crate) fn of_contribution(request: &PageRequest<'_>, it: &Contribution) -> V
         (is_open && has_begun && (is("on-time") || is("accepted")), Act::CONTRIBUTION_DISPOSE),
     ];
     [to_author(request, it), when(request, &format!("contribution={}", it.id), &acts)].concat()
+}
+
+/// A document is continued by who submitted it, the chair or the secretariat (R55).
+pub(crate) fn of_paper(request: &PageRequest<'_>, it: &Document) -> Vec<Link> {
+    let (offices, stands) = (&request.offices, it.withdrawn.is_none());
+    let is_own = offices.is(&it.by) || [Capacity::Chair, Capacity::Secretariat].iter().any(|it| offices.holds(*it, ""));
+    let has_begun =
+        request.state::<state::Meeting>(&format!("meeting/{}", it.meeting)).is_some_and(|it| it.opened.is_some());
+    let acts = [
+        (stands && is_own, Act::DOCUMENT_REVISE),
+        (stands && is_own && it.disposal.is_none(), Act::DOCUMENT_WITHDRAW),
+        (stands && has_begun && it.disposal.is_none(), Act::DOCUMENT_DISPOSE),
+    ];
+    when(request, &format!("document={}", it.id), &acts)
 }
 
 /// What its author says of a contribution that the secretariat has entered (R69).

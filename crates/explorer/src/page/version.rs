@@ -27,7 +27,7 @@ pub(crate) struct Version {
     pub(crate) files: Vec<File>,
     /// The contributions that are taken into it.
     pub(crate) taken: Vec<Link>,
-    /// The digest over its files, if it is the text of a contribution or a deliverable.
+    /// The digest over its files, if it is a text with a number.
     pub(crate) manifest: Option<Digest>,
     /// Whether another one stands in for it.
     pub(crate) is_redacted: bool,
@@ -55,8 +55,8 @@ impl Version {
         })
     }
 
-    /// The texts of the contribution or deliverable with this number, the newest first; what stands in for a redacted
-    /// one comes just before it. `records` may bring texts of other numbers, as a merger does.
+    /// The texts of the contribution, document or deliverable with this number, the newest first; what stands in for a
+    /// redacted one comes just before it. `records` may bring texts of other numbers, as a merger does.
     pub(crate) fn all(number: &str, records: &[Record], request: &PageRequest<'_>) -> Result<Vec<Self>, PageError> {
         let mut versions = Vec::new();
         for Text { title, record, edition, redaction } in texts(number, records, request)?.into_iter().rev() {
@@ -113,7 +113,7 @@ fn texts<'a>(number: &str, records: &'a [Record], request: &PageRequest<'_>) -> 
                 format!("{}, corrected", texts.last().map_or_default(|last| last.title.trim_suffix(", corrected")))
             }
             RecordType::BASELINE_PUBLISH => format!("Version {}", count("version")),
-            RecordType::CONTRIBUTION_REVISE => format!("Revision {}", count("revision")),
+            RecordType::CONTRIBUTION_REVISE | RecordType::DOCUMENT_REVISE => format!("Revision {}", count("revision")),
             RecordType::CONTRIBUTION_ADDENDUM => "Addendum".to_owned(),
             RecordType::CONTRIBUTION_CORRIGENDUM => "Corrigendum".to_owned(),
             _ => "Revision 1".to_owned(),

@@ -30,6 +30,10 @@ const FREQUENT: &[(RecordType, &str, &str)] = &[
         "It stays on record, marked as disputed, until you confirm or revise it.",
     ),
     (RecordType::CONTRIBUTION_DISPOSE, "Record its outcome", "It cannot be revised afterwards."),
+    (RecordType::DOCUMENT_SUBMIT, "Submit a document", "It gets the next number of its series."),
+    (RecordType::DOCUMENT_REVISE, "Revise the document", "The earlier text stays on record beside the new one."),
+    (RecordType::DOCUMENT_WITHDRAW, "Withdraw the document", "It keeps its number, and no meeting deals with it."),
+    (RecordType::DOCUMENT_DISPOSE, "Record the document's outcome", "It can still be revised, and not be withdrawn."),
     (
         RecordType::POSITION,
         "State a position",
@@ -151,6 +155,7 @@ pub(crate) fn of_list(page: &str) -> &'static [RecordType] {
         "deliverables" | "proposals" => &[RecordType::WORK_ITEM_PROPOSE, RecordType::WORK_ITEM_ADOPT],
         "participants" => &[RecordType::PARTICIPANT_ENROLL, RecordType::PARTICIPANT_LIST_REPORT],
         "organisations" => &[RecordType::ORGANIZATION_REGISTER],
+        "papers" => &[RecordType::DOCUMENT_SUBMIT],
         "decisions" => &[RecordType::DECISION_RECORD],
         "actions" => &[RecordType::ACTION_OPEN],
         "liaisons" => &[RecordType::LIAISON_RECORD, RecordType::LIAISON_DRAFT],

@@ -1,13 +1,14 @@
 //! What a subject is called, and the words of that as a search compares them.
 
 use plenary_input::words;
-use plenary_procedure::state::{DeliverableStanding, ProposalStanding, Standing, SubjectState};
+use plenary_procedure::state::{DeliverableStanding, Disposal, ProposalStanding, Standing, SubjectState};
 
 use crate::page::Names;
 
 /// A subject's title and sources, and what has become of it.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most kinds of subjects have no title")]
 pub(super) fn described(state: SubjectState, names: &Names<'_>) -> Option<(String, String, Option<&'static str>)> {
+    let superseded = |disposal: Option<Disposal>| disposal?.into.map(|_| "superseded");
     let (title, mark) = match state {
         SubjectState::Voided(it) => {
             return described(*it.was, names).map(|(title, sources, _)| (title, sources, Some("void")));
@@ -15,13 +16,10 @@ pub(super) fn described(state: SubjectState, names: &Names<'_>) -> Option<(Strin
         SubjectState::Contribution(it) => {
             let sources: Vec<String> = it.sources.iter().map(|id| names.of(id.0.as_str())).collect();
             let withdrawn = (it.standing == Standing::Withdrawn).then_some("withdrawn");
-            return Some((
-                it.title.to_string(),
-                sources.join(", "),
-                it.merged_into.map(|_| "superseded").or(withdrawn),
-            ));
+            let merged = it.merged_into.map(|_| "superseded");
+            return Some((it.title.to_string(), sources.join(", "), superseded(it.disposal).or(merged).or(withdrawn)));
         }
-        SubjectState::Paper(it) => (it.title, it.withdrawn.map(|_| "withdrawn")),
+        SubjectState::Paper(it) => (it.title, superseded(it.disposal).or_else(|| it.withdrawn.map(|_| "withdrawn"))),
         SubjectState::Meeting(it) => (it.title, it.cancelled.map(|_| "cancelled")),
         SubjectState::Deliverable(it) => {
             (it.title, (it.standing == DeliverableStanding::Discontinued).then_some("discontinued"))

@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use plenary_procedure::record::RecordType;
 use plenary_tests::{
     markup::Markup,
-    tables::{cases::Case, rows::who},
+    tables::{
+        cases::Case,
+        rows::{document, who},
+    },
 };
 
 use crate::{form::Form, member::Member};
@@ -295,6 +298,14 @@ async fn a_refusal_of_a_field_is_said_at_that_field() {
 }
 
 #[tokio::test]
+async fn a_reopening_without_new_information_is_refused_at_that_field() {
+    let member = Member::sign_in(&Case::after("use challenges").node, "chair").unwrap();
+    let page = member.fill("/acts/deliverable.reopen?deliverable=D1.1", "information.text=").await;
+    assert_eq!(Form::read(&page).unwrap().wrong, ["information"], "{}", words(&page));
+    assert!(words(&page).contains("there is no new information"), "{}", words(&page));
+}
+
+#[tokio::test]
 async fn what_an_objection_lacks_is_said_at_its_field() {
     let member = Member::sign_in(&Case::after("use suspensions").node, "anna").unwrap();
     let mut form = Form::read(&member.page("/acts/objection.raise?call=D1.1-C1", None).await).unwrap();
@@ -332,4 +343,30 @@ async fn a_registration_is_late_by_the_terms_where_the_notice_sets_no_day() {
     let member = Member::sign_in(&case.then("2017-10-13 circular.publish tsb").node, "anna").unwrap();
     let page = words(&member.fill("/acts/meeting.register?meeting=1", "").await);
     assert!(page.contains("2 days late, by the deadline of 10 October 2017"), "{page}");
+}
+
+#[tokio::test]
+async fn a_document_is_continued_by_its_source_and_dealt_with_by_its_meeting() {
+    const DOCUMENT: &str = "/papers/DLT-TD-001";
+    let case = Case::after("use papers\n2017-10-02 document.submit editor deliverable=D1.1");
+    for path in ["/papers", "/meetings/1"] {
+        offers(&case, ("chair", path), "document.submit").await;
+        offers(&case, ("anna", path), "-document.submit").await;
+    }
+    for name in ["editor", "chair", "tsb"] {
+        offers(&case, (name, DOCUMENT), "document.revise document.withdraw -document.dispose").await;
+    }
+    offers(&case, ("vice", DOCUMENT), "-document.revise -document.withdraw").await;
+    let case = case.then("2017-10-17 meeting.open chair");
+    offers(&case, ("chair", DOCUMENT), "document.dispose").await;
+    let (done, gone) = (case.then("2017-10-18 document.dispose chair"), case.then("2017-10-18 document.withdraw tsb"));
+    offers(&done, ("chair", DOCUMENT), "document.revise -document.withdraw -document.dispose").await;
+    offers(&gone, ("chair", DOCUMENT), "-document.revise -document.withdraw -document.dispose").await;
+}
+
+#[tokio::test]
+async fn who_approves_a_report_is_shown_it() {
+    let case = Case::after("use papers\n2017-10-17 meeting.open chair\n2017-10-18 report.submit tsb");
+    let page = Member::sign_in(&case.node, "chair").unwrap().page("/acts/report.approve?meeting=1", None).await;
+    assert!(page.contains(&format!("href=\"/documents/{}\"", document("report").digest)), "{page}");
 }

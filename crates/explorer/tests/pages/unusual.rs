@@ -411,3 +411,61 @@ async fn a_related_organisation_need_not_be_on_record() {
     assert!(markup.links.contains(&"/organisations/caict".to_owned()), "{:?}", markup.links);
     assert!(markup.text.contains("org-1") && !markup.links.contains(&"/organisations/org-1".to_owned()));
 }
+
+#[tokio::test]
+async fn a_document_has_a_page_with_its_texts_and_its_outcome() {
+    let case = Case::after(
+        "use papers
+        2017-10-02 document.submit editor deliverable=D1.1
+        2017-10-03 document.revise editor
+        2017-10-17 meeting.open chair
+        2017-10-18 document.dispose chair disposition=agreed",
+    );
+    let (first, second) = (file("agenda"), file("agenda-2"));
+    let words = ["Temporary document of meeting 1", "Agreed", "About D1.1", "R39", "Files Revision 2", &second, &first];
+    says(&case, "/papers/DLT-TD-001", &words).await;
+    says(&case, "/papers", &["DLT-TD-001 Agenda", "revision 2", "Agreed"]).await;
+    says(&case, "/meetings/1", &["What came of it", "DLT-TD-001 Agenda Agreed"]).await;
+    for path in ["/papers", "/meetings/1", "/records/document.revise", "/search?find=agenda"] {
+        assert!(page(&case, path).await.links.iter().any(|link| link == "/papers/DLT-TD-001"), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn what_a_meeting_has_put_another_text_in_the_place_of_is_found_as_superseded() {
+    let case = Case::after(
+        "use papers
+        2017-09-01 contribution.submit anna title=Quokkas
+        2017-10-02 document.submit tsb title=Numbats
+        2017-10-02 document.submit tsb title=Wombats
+        2017-10-17 meeting.open chair
+        2017-10-18 contribution.submit anna
+        2017-10-18 contribution.dispose chair disposition=superseded into=DLT-I-002
+        2017-10-18 document.dispose chair disposition=superseded into=DLT-TD-002",
+    );
+    for (word, said) in [("quokkas", "Superseded"), ("numbats", "Superseded"), ("wombats", "not Superseded")] {
+        says(&case, &format!("/search?find={word}"), &["1 result", said]).await;
+    }
+}
+
+#[tokio::test]
+async fn a_meeting_leads_to_the_files_of_its_last_report() {
+    let case = Case::after(
+        "use papers
+        2017-10-17 meeting.open chair
+        2017-10-18 report.submit tsb documents=docs:draft
+        2017-10-19 report.submit tsb revision=2",
+    );
+    for case in [case.then("2017-10-19 report.approve chair"), case] {
+        let links = page(&case, "/meetings/1").await.links;
+        let has = |name| links.contains(&format!("/documents/sha256:{}", file(name)));
+        assert!(has("report") && !has("draft"), "{links:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_last_of_many_revisions_is_on_the_page() {
+    let rows = (2..=60).map(|it| format!("2017-09-02 contribution.revise anna revision={it} documents=docs:text-{it}"));
+    let case = Case::after("use redactions").then(&Vec::from_iter(rows).join("\n"));
+    says(&case, "/contributions/DLT-I-001", &["Files Revision 60", &file("text-60")]).await;
+}

@@ -11,7 +11,7 @@ use plenary_procedure::{
     state::Withdrawal,
     values::Text,
 };
-use plenary_rpc::answer::{Contribution, RecordLine};
+use plenary_rpc::answer::{Contribution, DisposalLine, RecordLine};
 
 use crate::{
     args::{
@@ -168,15 +168,11 @@ fn more(contribution: &Contribution) -> Vec<Fact> {
         let item = it.item.iter().map(|item| format!("item {item}"));
         item.chain(it.working_group.clone()).collect::<Vec<_>>().join(", ")
     });
-    let done = disposal.as_ref().map(|it| match &it.into {
-        Some(other) => format!("{}, {other}", it.disposition),
-        None => it.disposition.clone(),
-    });
     let mut facts = vec![
         ("entered", entered.map(str::to_owned)),
         ("carried from", contribution.carried_from.as_ref().map(|meeting| format!("meeting {meeting}"))),
         ("allocated to", placed),
-        ("disposed of", done),
+        ("disposed of", disposal.as_ref().map(disposed)),
         ("merged into", contribution.merged_into.clone()),
         ("readers", contribution.visibility.clone()),
         ("redacted", Some(contribution.redactions.0).filter(|times| *times > 0).map(|times| format!("{times} times"))),
@@ -187,4 +183,12 @@ fn more(contribution: &Contribution) -> Vec<Fact> {
     }));
     facts.extend(patents.iter().map(|patent| ("patents", Some(ipr::declared(patent)))));
     facts
+}
+
+/// What a meeting did with a text, in words.
+pub(super) fn disposed(disposal: &DisposalLine) -> String {
+    match &disposal.into {
+        Some(other) => format!("{}, {other}", disposal.disposition),
+        None => disposal.disposition.clone(),
+    }
 }

@@ -15,7 +15,7 @@ use crate::{
     args::DocumentVerb,
     client::session::Session,
     commands::work::{
-        current_text, erasure,
+        contribution, current_text, erasure,
         listing::{self, Noun},
     },
     exit::Exit,
@@ -68,6 +68,7 @@ impl Noun for Document {
             ("readers", self.visibility.clone()),
             ("redacted", Some(self.redactions.0).filter(|times| *times > 0).map(|times| format!("{times} times"))),
             ("withdrawn", self.withdrawn.clone()),
+            ("disposed of", self.disposal.as_ref().map(contribution::disposed)),
         ];
         headed(&self.id, &self.title, &below)
     }

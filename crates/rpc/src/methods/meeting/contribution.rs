@@ -108,7 +108,7 @@ pub struct AllocationLine {
     pub working_group: Option<String>,
 }
 
-/// What a meeting did with a contribution.
+/// What a meeting did with a contribution, or with a document of a series.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DisposalLine {
     /// What was done.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     fault::Fault,
     json::{Hash, Number, count, text, word},
-    methods::{Kind, Lookup, Param, Shown, named, required},
+    methods::{Kind, Lookup, Param, Shown, meeting::contribution::DisposalLine, named, required},
     reason::Reason,
 };
 
@@ -46,6 +46,9 @@ pub struct Document {
     /// Why it was withdrawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub withdrawn: Option<String>,
+    /// What a meeting did with it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disposal: Option<DisposalLine>,
 }
 
 named!(Document, "document_list", "document_get");
@@ -76,6 +79,7 @@ impl Shown for Paper {
             visibility: self.visibility.as_ref().map(word),
             redactions: count(self.redactions),
             withdrawn: self.withdrawn.as_ref().map(word),
+            disposal: self.disposal.as_ref().map(DisposalLine::from),
         })
     }
 }

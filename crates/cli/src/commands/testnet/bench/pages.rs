@@ -18,7 +18,7 @@ use super::{
 use crate::problem::Problem;
 
 /// The pages that anybody can read of the benchmark's group.
-const PAGES: [&str; 39] = [
+const PAGES: [&str; 40] = [
     "/",
     "/group",
     "/rules",
@@ -39,6 +39,7 @@ const PAGES: [&str; 39] = [
     "/deliverables/CALLED/provenance",
     "/deliverables/CALLED/certificate",
     "/deliverables/CALLED/positions.json",
+    "/papers",
     "/decisions",
     "/actions",
     "/liaisons",
