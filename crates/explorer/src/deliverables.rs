@@ -8,6 +8,7 @@ use crate::{
     page::{Layout, PageError, PageRequest, filters},
 };
 
+pub(crate) mod caveat;
 pub(crate) mod certificate;
 pub(crate) mod deliverable;
 pub(crate) mod diagram;

@@ -3,7 +3,7 @@
 use askama::Template;
 use plenary_core::Moment;
 use plenary_rpc::{
-    answer::{Group, Page, Plans, RecordLine, Role},
+    answer::{Group, Page, ParentReports, Plans, RecordLine, Role},
     json::{Hash, Time},
 };
 
@@ -27,6 +27,7 @@ struct GroupPage {
     officers: Vec<Officer>,
     terms: Option<TermsOfReference>,
     plans: Plans,
+    reports: ParentReports,
     judged: Vec<Judged>,
     counted: String,
     timeline: Vec<RecordRow>,
@@ -69,6 +70,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         terms: terms(request, group.ruleset)?,
         judged: judged.into_iter().filter(|judged| judged.rule.source == "binding").collect(),
         plans: request.ask("group_getPlans", &request.of_group())?,
+        reports: request.ask("group_getReports", &request.of_group())?,
         counted,
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,

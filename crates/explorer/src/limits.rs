@@ -41,6 +41,9 @@ pub(crate) const CONTRIBUTIONS_SHOWN: usize = 100;
 /// The people that one list shows, so that its page stays below 150 kB where each has an organisation of their own.
 pub(crate) const PEOPLE_SHOWN: usize = 160;
 
+/// The patents, the interests or the challenges that the page of a text shows, so that all three fit beside those people.
+pub(crate) const CAVEATS_SHOWN: usize = 40;
+
 /// The rows of a list that is printed, each with up to three fields out of the vault; a saved one has all.
 pub(crate) const PRINTED_MAX: usize = 400;
 

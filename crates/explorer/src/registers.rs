@@ -7,7 +7,9 @@ use plenary_procedure::record::RecordType as Act;
 use plenary_rpc::answer::{Action, Decision, Document, Liaison, Named, Page, Proposal, RecordLine};
 use serde::de::DeserializeOwned;
 
-use crate::page::{Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, offer, request::params};
+use crate::page::{
+    Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, link, offer, request::params,
+};
 
 pub(crate) mod paper;
 
@@ -26,6 +28,11 @@ pub(crate) trait Registered: Named + DeserializeOwned {
     const WORDS: (&'static str, &'static str);
 
     fn entry(self, request: &PageRequest<'_>) -> Entry;
+
+    /// What it leads to: how that bears on it, and its subject within the group.
+    fn related(&self) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
 }
 
 impl Registered for Document {
@@ -46,6 +53,14 @@ impl Registered for Decision {
         let detail = format!("Decided by the {}{meeting}", format::plain(&self.by));
         Entry { id: self.id, title: self.title, standing: self.basis, detail, offers: Vec::new() }
     }
+
+    fn related(&self) -> Vec<(&'static str, String)> {
+        let object = self
+            .object
+            .iter()
+            .filter_map(|it| Some(("About", it.strip_prefix(&format!("{}/", self.group))?.to_owned())));
+        self.meeting.iter().map(|it| ("Taken at", format!("meeting/{it}"))).chain(object).collect()
+    }
 }
 
 impl Registered for Action {
@@ -65,6 +80,11 @@ impl Registered for Action {
             offers,
         }
     }
+
+    fn related(&self) -> Vec<(&'static str, String)> {
+        let decision = self.decision.iter().map(|it| ("Follows from", format!("decision/{it}")));
+        self.meeting.iter().map(|it| ("Given at", format!("meeting/{it}"))).chain(decision).collect()
+    }
 }
 
 impl Registered for Liaison {
@@ -76,6 +96,11 @@ impl Registered for Liaison {
         let reply = self.reply_by.map_or_default(|day| format!("; a reply is asked for by {}", format::day(&day)));
         let detail = format!("{}, for {}{reply}", if has_come { "Incoming" } else { "Outgoing" }, self.purpose);
         Entry { id: self.id, title: self.title, standing: self.standing, detail, offers }
+    }
+
+    fn related(&self) -> Vec<(&'static str, String)> {
+        let replies = self.replies.iter().map(|it| ("Reply", format!("liaison/{it}")));
+        self.reply_to.iter().map(|it| ("In reply to", format!("liaison/{it}"))).chain(replies).collect()
     }
 }
 
@@ -98,6 +123,10 @@ impl Registered for Proposal {
             offers,
         }
     }
+
+    fn related(&self) -> Vec<(&'static str, String)> {
+        self.deliverable.iter().map(|it| ("Adopted as", format!("deliverable/{it}"))).collect()
+    }
 }
 
 #[derive(Template)]
@@ -114,6 +143,7 @@ struct EntryPage {
     layout: Layout,
     heading: &'static str,
     entry: Entry,
+    related: Vec<(&'static str, Link)>,
     versions: Vec<Version>,
     timeline: Vec<RecordRow>,
     next: Option<String>,
@@ -129,7 +159,10 @@ pub(crate) fn page<T: Registered>(request: &PageRequest<'_>, rest: &[&str]) -> R
             Ok(Register { layout: request.layout(heading), entries, next: part.next_cursor }.render()?)
         }
         [id] => {
-            let entry = request.noun_or_records::<T>(word, id)?.entry(request);
+            let (item, group) = (request.noun_or_records::<T>(word, id)?, request.group_name()?);
+            let to = |own: String| link::to_subject(&request.id(&own), &request.paths, Some(group.as_str()));
+            let related = item.related().into_iter().map(|(how, own)| (how, to(own))).collect();
+            let entry = item.entry(request);
             let subject = request.id(&format!("{word}/{id}"));
             let lines: Page<RecordLine> = request.part("ledger_listRecords", params([("subject", subject.into())]))?;
             let mut versions = Vec::new();
@@ -143,6 +176,7 @@ pub(crate) fn page<T: Registered>(request: &PageRequest<'_>, rest: &[&str]) -> R
                 layout,
                 heading,
                 entry,
+                related,
                 versions,
                 timeline: request.rows(lines.items),
                 next: lines.next_cursor,

@@ -3,7 +3,10 @@
 use askama::Template;
 use plenary_rpc::answer::Contribution;
 
-use crate::page::{Layout, Link, PageError, PageRequest, Story, filters, offer};
+use crate::{
+    deliverables::caveat::Caveats,
+    page::{Layout, Link, PageError, PageRequest, Story, filters, offer},
+};
 
 #[derive(Template)]
 #[template(path = "contribution.html")]
@@ -11,6 +14,7 @@ struct ContributionPage {
     layout: Layout,
     contribution: Contribution,
     sources: Vec<Link>,
+    patents: Caveats,
     story: Story,
 }
 
@@ -32,6 +36,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let page = ContributionPage {
         layout: request.layout(id).offering(offer::of_contribution(request, &contribution)),
         sources: request.names().links(&contribution.sources, &request.paths),
+        patents: Caveats::of_patents(&contribution.patents, "revision", request),
         story: Story::of("contribution", &contribution.id, request)?,
         contribution,
     };

@@ -9,6 +9,7 @@ use plenary_rpc::{
 use crate::{
     deliverables::{
         self,
+        caveat::Caveats,
         lifecycle::{self, Lifecycle, Step, text},
         next,
         objection::{self, Objection},
@@ -29,6 +30,9 @@ struct DeliverablePage {
     steps: Vec<Step>,
     positions: Option<Positions>,
     objections: Vec<Objection>,
+    challenges: Caveats,
+    patents: Caveats,
+    interests: Caveats,
     versions: Vec<Version>,
     timeline: Vec<RecordRow>,
     next: Option<String>,
@@ -65,6 +69,9 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         is_truncated: lifecycle.is_truncated,
         positions,
         objections,
+        challenges: Caveats::of_challenges(&lifecycle.deliverable.challenges, request),
+        patents: Caveats::of_patents(&lifecycle.deliverable.patents, "version", request),
+        interests: Caveats::of_interests(&lifecycle.deliverable.interests, request),
         versions: published(&lifecycle, request)?.into_iter().chain(lifecycle.versions(request)?).collect(),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,

@@ -120,8 +120,21 @@ pub(crate) fn tone(word: &str) -> &'static str {
     match word {
         "met" | "on-time" | "admitted" | "accepted" | "approved" | "transmitted" | "disposed" | "agreed"
         | "adopted" | "done" | "connected" | "this node" | "in office" | "holds" => "good",
-        "waived" | "not applied" | "late" | "held" | "called" | "open" | "raised" | "suspended" | "returned"
-        | "proposed" | "sent twice" | "corrected" | "void" | "taken back" => "care",
+        "waived"
+        | "not applied"
+        | "late"
+        | "held"
+        | "called"
+        | "open"
+        | "raised"
+        | "suspended"
+        | "returned"
+        | "proposed"
+        | "sent twice"
+        | "corrected"
+        | "void"
+        | "taken back"
+        | "after the agreement" => "care",
         "broken" | "unreachable" | "refused" | "upheld" | "disputed" | "fails" => "bad",
         _ => "quiet",
     }

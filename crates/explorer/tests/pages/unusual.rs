@@ -469,3 +469,95 @@ async fn the_last_of_many_revisions_is_on_the_page() {
     let case = Case::after("use redactions").then(&Vec::from_iter(rows).join("\n"));
     says(&case, "/contributions/DLT-I-001", &["Files Revision 60", &file("text-60")]).await;
 }
+
+#[tokio::test]
+async fn a_deliverable_names_its_patents_also_those_that_came_after_the_agreement() {
+    let agreed = Case::after("use challenges");
+    says(&agreed, "/deliverables/D1.1", &["not Patents", "not Challenges", "not Declared interests"]).await;
+    let disclosure = "2018-03-10 ipr.disclose tsb received=2018-03-09T12:00:00Z";
+    for (rows, declared) in [
+        (
+            format!("{disclosure} licence.option=1 licence.conditions=list:reciprocity"),
+            "1); on condition of reciprocity",
+        ),
+        (format!("{disclosure} licence.option=2"), "to all alike (option 2)"),
+        (format!("{disclosure} licence.option=3 patents=patents:EP1234567B1"), "the holder is unwilling"),
+        ("2018-03-10 ipr.disclose ben claim=third-party -licence".to_owned(), "a third party has disclosed them"),
+    ] {
+        let words = ["Patents DLT-IPR-001 Since version 1", declared, "be held by", "After the agreement", "Files"];
+        says(&agreed.then(&rows), "/deliverables/D1.1", &words).await;
+    }
+    let waived = agreed
+        .then(&format!("{disclosure} licence.option=3 patents=patents:EP1234567B1"))
+        .then("2018-03-11 deadline.waive chair rule=R71 deliverable=D1.1 reason=text-changed document=doc:reasons");
+    says(&waived, "/deliverables/D1.1", &["(option 3); the chair has waived rule R71 for it"]).await;
+}
+
+#[tokio::test]
+async fn a_contribution_names_its_patents() {
+    let object = "-object.deliverable object.contribution.number=DLT-I-001 object.contribution.revision=1";
+    let case =
+        Case::after(&format!("use redactions\n2017-09-02 ipr.disclose tsb received=2017-09-01T12:00:00Z {object}"));
+    says(&case, "/contributions/DLT-I-001", &["Patents DLT-IPR-001 Since revision 1", "(option 2)", "not After the"])
+        .await;
+}
+
+#[tokio::test]
+async fn a_deliverable_names_who_has_declared_an_interest() {
+    let case = Case::after(
+        "use suspensions\n2018-02-02 objection.raise anna\n2018-02-04 coi.declare editor objection=D1.1-OBJ-1 nature=authorship",
+    );
+    let words = ["Declared interests Authorship In objection D1.1-OBJ-1 Declared by participant", &who("editor")[..8]];
+    says(&case, "/deliverables/D1.1", &words).await;
+}
+
+#[tokio::test]
+async fn a_deliverable_names_its_challenges_and_how_each_ended() {
+    let raised = Case::after("use challenges\n2018-03-04 determination.challenge swisscom ground=interest");
+    let answer = "2018-05-28 meeting.open chair meeting=2\n2018-05-28 challenge.answer chair";
+    let upheld = raised.then(&format!("{answer} result=upheld"));
+    let appealed = raised.then(answer).then("2018-05-29 determination.challenge swisscom appeals=D1.1-CH-1");
+    let first =
+        "Challenges D1.1-CH-1 Against the outcome of D1.1-C1, on the ground that who determined has an interest";
+    says(&raised, "/deliverables/D1.1", &[first, "Raised by", "Open", "Files"]).await;
+    says(&upheld, "/deliverables/D1.1", &[first, "Upheld", "Files"]).await;
+    let words = [first, "Not upheld", "D1.1-CH-2", "it takes D1.1-CH-1 to the parent group", "Open", "Files"];
+    says(&appealed, "/deliverables/D1.1", &words).await;
+}
+
+#[tokio::test]
+async fn of_many_patents_the_latest_are_shown() {
+    let rows = (1..=41).map(|it| format!("2018-03-10 ipr.disclose tsb received=2018-03-09T12:00:00Z form=doc:{it}"));
+    let case = Case::after("use challenges").then(&Vec::from_iter(rows).join("\n"));
+    says(&case, "/deliverables/D1.1", &["Patents DLT-IPR-002", "DLT-IPR-041", "These are the latest"]).await;
+}
+
+#[tokio::test]
+async fn what_has_a_register_leads_to_what_bears_on_it() {
+    let case = Case::after(
+        "use decisions
+        2017-10-17 workitem.adopt chair
+        2017-10-18 decision.record chair object=fg-dlt/deliverable/D1.1
+        2017-10-18 action.open chair decision=M1-D001
+        2017-11-03 liaison.record tsb
+        2017-11-10 liaison.draft chair reply_to=DLT-LS-I-001",
+    );
+    says(&case, "/decisions/M1-D001", &["Taken at Meeting 1", "About D1.1"]).await;
+    says(&case, "/actions/M1-A001", &["Given at Meeting 1", "Follows from M1-D001"]).await;
+    says(&case, "/liaisons/DLT-LS-001", &["In reply to DLT-LS-I-001"]).await;
+}
+
+#[tokio::test]
+async fn a_group_leads_to_its_guidelines_and_its_reports() {
+    let case = Case::after("use reports\n2018-02-01 guideline.adopt chair\n2018-02-14 progress.report chair");
+    let words = ["Working guidelines Version 1", "Progress report For its meeting from 26 February 2018"];
+    says(&case, "/group", &words).await;
+}
+
+#[tokio::test]
+async fn a_meeting_says_how_people_take_part() {
+    for (participation, said) in [("remote", "; remote"), ("both", "; on-site or remote")] {
+        let case = Case::after(&format!("use founding\n2017-06-07 meeting.announce tsb participation={participation}"));
+        says(&case, "/meetings/1", &["Meeting 1, ", said, "Dates"]).await;
+    }
+}
