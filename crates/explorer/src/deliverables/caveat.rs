@@ -28,14 +28,17 @@ impl Caveats {
     pub(crate) fn of_patents(patents: &[PatentLine], unit: &str, request: &PageRequest<'_>) -> Self {
         Self::of(patents, |patent| {
             let declared = match patent.option.map(|option| option.0) {
-                None => "a third party has disclosed them, and nothing is declared of licences",
+                None => "a third party has disclosed them, which says nothing of licences",
                 Some(1) => "the holder is prepared to license them free of charge (option 1)",
                 Some(2) => "the holder is prepared to license them on reasonable terms, to all alike (option 2)",
                 Some(_) => "the holder is unwilling to license them free of charge or on reasonable terms (option 3)",
             };
             let conditions = request.noun::<Disclosure>(&patent.disclosure).map_or_default(|it| it.conditions);
-            let conditions: String =
-                conditions.iter().map(|it| format!("; on condition of {}", format::plain(it))).collect();
+            let worded = |condition: &String| match condition.as_str() {
+                "reciprocity" => "; only to those who license their own",
+                _ => "; for a charge to those who charge for their own",
+            };
+            let conditions: String = conditions.iter().map(worded).collect();
             let waiver = patent.waiver.map_or("", |_| "; the chair has waived rule R71 for it");
             let subject = request.id(&format!("ipr/{}", patent.disclosure));
             Caveat {

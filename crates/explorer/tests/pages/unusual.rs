@@ -477,8 +477,8 @@ async fn a_deliverable_names_its_patents_also_those_that_came_after_the_agreemen
     let disclosure = "2018-03-10 ipr.disclose tsb received=2018-03-09T12:00:00Z";
     for (rows, declared) in [
         (
-            format!("{disclosure} licence.option=1 licence.conditions=list:reciprocity"),
-            "1); on condition of reciprocity",
+            format!("{disclosure} licence.option=1 licence.conditions=list:reciprocity,charge-for-charge"),
+            "(option 1); only to those who license their own; for a charge to those who charge",
         ),
         (format!("{disclosure} licence.option=2"), "to all alike (option 2)"),
         (format!("{disclosure} licence.option=3 patents=patents:EP1234567B1"), "the holder is unwilling"),
