@@ -19,11 +19,11 @@ use crate::{
 };
 
 pub use crate::methods::{
+    deliverable::acts::Acts,
     events::cursor,
     group::affiliation::at as affiliation,
     ledger::{
         preview::judge as preview,
-        record::is_position,
         sequel::{is_voidable, of as sequel},
     },
     method::Context,

@@ -5,17 +5,14 @@ use plenary_procedure::deliverable::call::ABORTED;
 use plenary_rpc::{
     answer::{Deliverable, Record},
     json::{Hash, Time},
-    reader::is_position,
+    reader::Acts,
 };
 use serde_json::Value;
 
-use crate::{
-    limits,
-    page::{PageError, PageRequest, Version},
-};
+use crate::page::{PageError, PageRequest, Version};
 
-/// The records that are read at each end of a deliverable's story.
-const END: usize = limits::ITEMS_MAX / 2;
+/// The records that are read at the end of a story which is too long to be read through.
+const END: u64 = 1_000;
 
 /// The steps, and the statuses that belong to each.
 pub(crate) const STEPS: [(&str, &[&str]); 5] = [
@@ -76,20 +73,16 @@ impl Lifecycle {
         let view = request.reader.view();
         let subject =
             Subject::parse(&request.id(&format!("deliverable/{}", deliverable.id))).ok_or(PageError::NoSuchPage)?;
-        // Of a long story its beginning and its end, between which the positions of a large call stand.
-        let (count, mut indexes) =
-            (view.subject(&subject)?.map_or(0, |it| it.slot.chain.count), view.chain(&subject, 0, END)?);
-        let begun = u64::try_from(END).unwrap_or(u64::MAX);
-        let goes_on = count.saturating_sub(begun).max(begun);
-        indexes.extend(view.chain(&subject, goes_on, END)?);
-        let mut records = Vec::new();
-        for index in indexes {
-            if view.entry(index)?.is_some_and(|entry| !is_position(&entry)) {
-                records.extend(request.record_at(index)?);
-            }
+        let (Acts { mut indexes, next }, mut is_truncated) = (Acts::read(view, &subject, 0)?, false);
+        if let Some(next) = next {
+            let goes_on = view.subject(&subject)?.map_or(0, |it| it.slot.chain.count).saturating_sub(END).max(next);
+            indexes.extend(Acts::read(view, &subject, goes_on)?.indexes);
+            is_truncated = next < goes_on;
         }
+        let records = indexes.into_iter().filter_map(|index| request.record_at(index).transpose());
+        let records = records.collect::<Result<Vec<_>, _>>()?;
         let transitions = transitions(&records, &deliverable.id);
-        Ok(Self { deliverable, records, is_truncated: begun < goes_on, transitions })
+        Ok(Self { deliverable, records, is_truncated, transitions })
     }
 
     /// The time since which it has its status, or its call has; none if its records do not tell.

@@ -1,9 +1,13 @@
 //! More than one page reads: pages stay small, and nothing is out of reach.
 
-use plenary_tests::{keys::key, records::any_record};
+use plenary_tests::{
+    keys::key,
+    records::any_record,
+    tables::{cases::Case, rows::who},
+};
 use serde_json::json;
 
-use super::*;
+use super::{member::Member, *};
 
 /// Where the link with these words leads.
 fn link(page: &str, words: &str) -> Option<String> {
@@ -131,5 +135,37 @@ async fn what_one_look_cannot_count_the_next_one_does() {
     assert!(rules().await.contains("Counted since"));
     for whole in [rules().await, rules().await] {
         assert!(whole.contains("Counted over every record") && whole.contains("met 2100 times"), "{whole}");
+    }
+}
+
+/// So many rows, each a second after the one before.
+fn each_second(count: u32, day: &str, row: &str) -> String {
+    Vec::from_iter((0..count).map(|at| format!("{day}T12:{:02}:{:02}Z {row}", at / 60, at % 60))).join("\n")
+}
+
+#[tokio::test]
+async fn what_happened_between_thousands_of_positions_is_told() {
+    let case = Case::after("use determinations")
+        .then(&each_second(1_100, "2018-02-03", "position ben"))
+        .then(
+            "2018-02-04 objection.raise carla
+            2018-02-05 objection.withdraw carla
+            2018-02-06 baseline.publish editor version=2 documents=docs:text-2
+            2018-02-07 call.open chair manifest=manifest:text-2 closes=2018-03-10T12:00:00Z",
+        )
+        .then(&each_second(1_100, "2018-02-08", "position ben call=D1.1-C2"))
+        .then(
+            "2018-02-09 ipr.call chair call=D1.1-C2
+            2018-03-11 call.close tsb call=D1.1-C2
+            2018-03-12 determine chair+tsb call=D1.1-C2 manifest=manifest:text-2",
+        );
+    let (router, agreed) = (open(&case.node), Digest::of(b"text-2").to_hex());
+    for (page, words) in [
+        ("", &["against clause 3.2", "Version 2", &agreed][..]),
+        ("/certificate", &[&agreed[..8]]),
+        ("/provenance", &["Objection D1.1-OBJ-1", "Version 2", "Agreed by the group"]),
+    ] {
+        let text = Markup::read(&get(&router, &format!("/deliverables/D1.1{page}")).await.body).text;
+        assert!(words.iter().all(|it| text.contains(it)) && !text.contains("not all of it"), "{page}: {text}");
     }
 }

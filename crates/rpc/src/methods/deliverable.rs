@@ -31,6 +31,7 @@ use crate::{
     view::View,
 };
 
+pub mod acts;
 pub mod proposal;
 pub mod provenance;
 

@@ -13,16 +13,15 @@ use serde_json::Value;
 use crate::{
     fault::Fault,
     json::{Hash, Number, Time},
-    limits,
     methods::{
         Arguments, Found, Method, Shown as _,
+        deliverable::acts::Acts,
         ledger::{
-            record::{RecordLine, SignerLine, is_position, read_entry, record_line},
+            record::{RecordLine, SignerLine, entry_at, read_entry, record_line},
             sequel,
         },
         methods, noun,
     },
-    reason::Reason,
     view::View,
 };
 
@@ -102,14 +101,10 @@ fn provenance(view: &dyn View, arguments: &Arguments) -> Result<Provenance, Faul
     let Found { group, id, subject, .. } = noun::find::<Deliverable>(view, arguments)?;
     let (known, acts, links) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
     let mut graph = Graph { view, group: &group, id: &id, known, acts, links };
-    let chain = view.chain(&subject, 0, limits::PROVENANCE_MAX)?;
-    let told = u64::try_from(chain.len()).unwrap_or(u64::MAX);
-    for index in chain {
-        graph.take(index)?;
-    }
-    let is_cut = !view.chain(&subject, told, 1)?.is_empty();
+    let Acts { indexes, next } = Acts::read(view, &subject, 0)?;
+    indexes.into_iter().try_for_each(|index| graph.take(index))?;
     let Graph { acts, links, .. } = graph;
-    Ok(Provenance { group: group.to_string(), id, acts: acts.into_values().collect(), links, is_cut })
+    Ok(Provenance { group: group.to_string(), id, acts: acts.into_values().collect(), links, is_cut: next.is_some() })
 }
 
 /// What the latest text, determination and transmission are known by.
@@ -157,12 +152,7 @@ struct Graph<'a> {
 impl Graph<'_> {
     /// Takes in a record, if it has a part in the way.
     fn take(&mut self, index: u64) -> Result<(), Fault> {
-        let unsound = || Fault::new(Reason::INTERNAL, "an entry within the log cannot be found");
-        let entry = self.view.entry(index)?.ok_or_else(unsound)?;
-        if is_position(&entry) {
-            return Ok(());
-        }
-        let Some((file, outcome)) = read_entry(&entry) else { return Ok(()) };
+        let Some((file, outcome)) = read_entry(&entry_at(self.view, index)?) else { return Ok(()) };
         let line = record_line(index, file.raw(), outcome);
         let body = &file.record().body;
         let Some(part) = self.part(&line, body) else { return Ok(()) };

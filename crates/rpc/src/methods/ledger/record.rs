@@ -225,7 +225,7 @@ pub(crate) fn line_at(view: &dyn View, index: u64) -> Result<Option<RecordLine>,
 }
 
 /// An entry that is known to be there.
-pub(super) fn entry_at(view: &dyn View, index: u64) -> Result<Vec<u8>, Fault> {
+pub(crate) fn entry_at(view: &dyn View, index: u64) -> Result<Vec<u8>, Fault> {
     view.entry(index)?.ok_or_else(|| Fault::new(Reason::INTERNAL, "an entry within the log cannot be found"))
 }
 
@@ -243,7 +243,7 @@ fn read_raw(entry: &[u8]) -> Option<(RawRecord, Outcome)> {
 /// Whether an entry is that of a position, of which a call may have thousands.
 ///
 /// It is not parsed: its line is canonical, so that the last member of this name is the record's own.
-pub fn is_position(entry: &[u8]) -> bool {
+pub(crate) fn is_position(entry: &[u8]) -> bool {
     let line = str::from_utf8(line_of(entry)).unwrap_or_default();
     let word = line.rsplit_once("\"type\":\"").and_then(|(_, rest)| rest.split('"').next());
     word == Some(RecordType::POSITION.as_str())
