@@ -456,11 +456,11 @@ pub trait View: Send + Sync + 'static {
     fn subject(&self, subject: &Subject) -> Result<Option<SubjectView>, ViewError>;
 
     /// The entries about a subject, from the `from`-th on (counted from zero),
-    /// in order, at most `limit`: their indexes in the log.
+    /// in order, at most `limit` and never above a thousand: their indexes in the log.
     fn chain(&self, subject: &Subject, from: u64, limit: usize) -> Result<Vec<u64>, ViewError>;
 
     /// The subjects whose names begin with `prefix`, by name, after `after`,
-    /// at most `limit`.
+    /// at most `limit` and never above a thousand.
     fn subjects(&self, prefix: &str, after: Option<&Subject>, limit: usize) -> Result<Vec<SubjectView>, ViewError>;
 
     /// The last checkpoint that a quorum has cosigned.

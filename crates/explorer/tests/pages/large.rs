@@ -169,3 +169,13 @@ async fn what_happened_between_thousands_of_positions_is_told() {
         assert!(words.iter().all(|it| text.contains(it)) && !text.contains("not all of it"), "{page}: {text}");
     }
 }
+
+#[tokio::test]
+async fn a_call_names_more_reservations_than_a_node_reads_at_once() {
+    let case = Case::after("use determinations\n2018-02-03 position ben value=reservation text=doc:reservation");
+    for pid in (0..1_200).map(pid) {
+        case.node.plant(&format!("fg-dlt/call/D1.1-C1/reserved/{pid}"), "Reserved", json!({ "stands": true }));
+    }
+    let answer: Value = serde_json::from_str(&get(&open(&case.node), "/deliverables/D1.1.json").await.body).unwrap();
+    assert_eq!(answer["call"]["reservations"].as_array().unwrap().len(), 1_201);
+}

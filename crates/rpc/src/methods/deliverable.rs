@@ -391,7 +391,7 @@ fn reservations(call: &Call, lookup: &Lookup<'_>) -> Result<Vec<String>, Fault> 
     let mut names = texts(&call.reservations);
     if lookup.state::<CallNotes>(&CallNotes::path(call))?.is_some_and(|notes| 0 < notes.reservations) {
         let folder = format!("{}/{}", lookup.group, Reserved::folder(call));
-        for found in lookup.view.subjects(&folder, None, limits::SCAN_MAX)? {
+        for found in subjects::children(lookup.view, &folder, None, limits::SCAN_MAX)?.0 {
             let who = found.subject.as_str().strip_prefix(&folder).map(str::to_owned);
             names.extend(who.filter(|_| Reserved::take(found.state).is_some_and(|reserved| reserved.stands)));
         }
