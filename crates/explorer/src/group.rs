@@ -3,7 +3,7 @@
 use askama::Template;
 use plenary_core::Moment;
 use plenary_rpc::{
-    answer::{Group, Page, ParentReports, Plans, RecordLine, Role},
+    answer::{Group, Page, ParentReports, Plans, RecordLine},
     json::{Hash, Time},
 };
 
@@ -85,10 +85,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
 fn officers(request: &PageRequest<'_>, names: &Names<'_>) -> Result<Vec<Officer>, PageError> {
     let now = request.node.head.time;
     let mut officers: Vec<Officer> = Vec::new();
-    for role in request.walk::<Role>("group_listRoles", request.of_group())?.items {
-        if role.role.starts_with("delegate/") {
-            continue;
-        }
+    for role in request.officers(None)? {
         let (name, about) = role.role.split_once('/').unwrap_or((&role.role, ""));
         for holder in role.holders {
             let who = link::to_signer("participant", &holder.participant, &request.paths);

@@ -12,7 +12,7 @@ use plenary_rpc::{
     answer::{Action, Deliverable, Group, Meeting, Role},
     fault::Fault,
     json::Time,
-    reader::{Params, Reader},
+    reader::Reader,
 };
 
 /// When something is.
@@ -74,9 +74,7 @@ impl Appointment {
 
 /// All of a group's.
 pub fn of(reader: Reader<'_>, group: &Group) -> Result<Vec<Appointment>, Fault> {
-    let mut dates = Dates { reader, group, roles: Vec::new(), found: Vec::new() };
-    dates.roles =
-        reader.walk("group_listRoles", Params::from_iter([("group".into(), group.id.as_str().into())]), usize::MAX)?.0;
+    let mut dates = Dates { reader, group, roles: reader.officers(&group.id, None)?, found: Vec::new() };
     reader.all(&group.id)?.iter().try_for_each(|it| dates.meeting(it))?;
     reader.all(&group.id)?.iter().try_for_each(|it| dates.deliverable(it))?;
     reader.all(&group.id)?.iter().try_for_each(|it| dates.action(it))?;

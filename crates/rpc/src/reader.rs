@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
-    answer::{Dossier, Group, Named, Page},
+    answer::{Dossier, Group, Named, Page, Role},
     fault::Fault,
     methods::{self, Arguments, Handler, Method, deliverable},
     reason::Reason,
@@ -95,6 +95,11 @@ impl<'a> Reader<'a> {
     /// All of one kind that a group has.
     pub fn all<T: Named + DeserializeOwned>(&self, group: &str) -> Result<Vec<T>, Fault> {
         Ok(self.walk(T::LIST, Params::from_iter([("group".to_owned(), group.into())]), usize::MAX)?.0)
+    }
+
+    /// A group's roles, but of those of delegates only the ones that `pid` holds or held.
+    pub fn officers(&self, group: &str, pid: Option<&str>) -> Result<Vec<Role>, Fault> {
+        methods::group::role::officers(self.view, group, pid)
     }
 
     /// All groups.

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use plenary_rpc::{
-    answer::{Deliverable, Page, Record, RecordLine, Role},
+    answer::{Deliverable, Page, Record, RecordLine},
     json::Time,
 };
 
@@ -90,7 +90,7 @@ fn published(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Option<
 /// The present editors of its text.
 fn editors(request: &PageRequest<'_>, id: &str) -> Result<Vec<Speaker>, PageError> {
     let name = format!("editor/{id}");
-    let roles = request.walk::<Role>("group_listRoles", request.of_group())?.items;
+    let roles = request.officers(None)?;
     let holders = roles.iter().filter(|role| role.role == name).flat_map(|role| &role.holders);
     let holders = holders.filter(|holder| holder.is_in_office(request.node.head.time));
     Ok(holders.map(|holder| Speaker::of(&holder.participant, request)).collect())

@@ -16,7 +16,7 @@ use crate::page::{Link, Paths, wording};
 /// The offices of a group; none are known where nobody has signed in.
 #[derive(Clone, Default)]
 pub(crate) struct Offices {
-    /// Each office, what it is for, and who holds it.
+    /// Each office, what it is for, and who holds it; of the delegates, the visitor alone.
     held: Vec<(Capacity, String, String)>,
     visitor: Option<String>,
     /// The visitor's earlier enrolments, which were merged into this one.

@@ -9,7 +9,7 @@ use plenary_procedure::{
     state::{Noun, Organization, Ruleset},
 };
 use plenary_rpc::{
-    answer::{Group, Named, NodeStatus, Page, Record, RecordLine, Sequel},
+    answer::{Group, Named, NodeStatus, Page, Record, RecordLine, Role, Sequel},
     challenge::Requester,
     json::Hash,
     reader::{self, Params, Reader},
@@ -132,8 +132,12 @@ impl<'a> PageRequest<'a> {
 
     /// In which capacities somebody signs.
     pub(crate) fn offices_of(&self, member: &Requester) -> Result<Offices, PageError> {
-        let roles = self.group.as_ref().map(|_| self.walk("group_listRoles", self.of_group())).transpose()?;
-        Ok(Offices::of(member, self.reader, self.group.as_ref(), roles.map_or_default(|roles| roles.items)))
+        Ok(Offices::of(member, self.reader, self.group.as_ref(), self.officers(Some(member.who.as_str()))?))
+    }
+
+    /// The group's roles, but of those of delegates only the ones that `pid` holds or held.
+    pub(crate) fn officers(&self, pid: Option<&str>) -> Result<Vec<Role>, PageError> {
+        Ok(self.group.as_ref().map(|group| self.reader.officers(&group.id, pid)).transpose()?.unwrap_or_default())
     }
 
     /// The id of the group, on a page that is nothing without one.

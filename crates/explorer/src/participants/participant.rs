@@ -1,7 +1,7 @@
 //! One participant: a pseudonym with its keys and its acts.
 
 use askama::Template;
-use plenary_rpc::answer::{Page, Participant, RecordLine, Role};
+use plenary_rpc::answer::{Page, Participant, RecordLine};
 
 use crate::{
     contributions::Excerpt,
@@ -44,7 +44,7 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
 /// The roles that somebody holds or held, each with its time.
 fn roles(request: &PageRequest<'_>, id: &str) -> Result<Vec<String>, PageError> {
     let mut roles = Vec::new();
-    for role in request.walk::<Role>("group_listRoles", request.of_group())?.items {
+    for role in request.officers(Some(id))? {
         for holder in role.holders.iter().filter(|holder| holder.participant == id) {
             let until = holder.until.map(|until| format!(" to {}", format::day(&until.to_string())));
             let from = format::day(&holder.since.to_string());

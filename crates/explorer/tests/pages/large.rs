@@ -171,6 +171,25 @@ async fn what_happened_between_thousands_of_positions_is_told() {
 }
 
 #[tokio::test]
+async fn nobody_loses_an_office_among_thousands_of_delegates() {
+    let case = Case::after("use calls\n2018-02-01 call.open chair");
+    let holder = json!({ "who": pid(0), "from": "2017-06-07T12:00:00Z", "until": null, "by_parent": false });
+    for number in 0..2_100 {
+        case.node.plant(&format!("fg-dlt/role/delegate/org-{number}"), "Role", json!({ "holders": [holder] }));
+    }
+    let (router, page_of) = (open(&case.node), |name| format!("/participants/{}", who(name)));
+    for (path, name) in [("/group", "vice"), ("/group", "editor"), ("/deliverables/D1.1", "editor")] {
+        let page = get(&router, path).await.body;
+        let (above_its_records, _) = page.split_once("id=\"story\"").unwrap();
+        assert!(above_its_records.contains(&page_of(name)), "{path} lacks {name}");
+    }
+    assert!(get(&router, &page_of("carla")).await.body.contains("Delegate swisscom, from"));
+    let offered = async |name, path| Member::sign_in(&case.node, name).unwrap().page(path, None).await;
+    assert!(offered("editor", "/acts").await.contains("/acts/baseline.publish"));
+    assert!(offered("carla", "/acts").await.contains("/acts/ipr.general"));
+}
+
+#[tokio::test]
 async fn a_call_names_more_reservations_than_a_node_reads_at_once() {
     let case = Case::after("use determinations\n2018-02-03 position ben value=reservation text=doc:reservation");
     for pid in (0..1_200).map(pid) {

@@ -195,7 +195,7 @@ fn leaf_of(view: &dyn View, name: &Subject, leaf: &str) -> Result<Option<Subject
 }
 
 /// A name that stands after every subject under `name`, and before what follows them.
-fn last_under(name: &str) -> Option<Subject> {
+pub(crate) fn last_under(name: &str) -> Option<Subject> {
     let length = Subject::BYTES_MAX.checked_sub(name.len())?.checked_sub(1)?;
     Subject::parse(&format!("{name}/{}", "z".repeat(length)))
 }
