@@ -1,6 +1,6 @@
 //! What nobody is asked for, since it follows from the ledger or from their answers: revisions, manifests, counts, commitments.
 
-use std::path::Path;
+use std::{collections::BTreeSet, path::Path};
 
 use plenary_core::{Digest, Name, Object};
 use plenary_input::{
@@ -123,8 +123,8 @@ pub(super) fn count(
     let (mut rows, _) = rows::of(Path::new(isolated::FILE), &sheet)?;
     let (has_pids, is_matched) = (rows.iter().any(|row| row.pid.is_some()), directory.put_pids(&mut rows));
     if let Some(meeting) = body.get("meeting").and_then(Value::as_str) {
-        let registered = request.walk::<Registrant>("meeting_listParticipants", request.of_id(meeting))?.items;
-        let is_named = |it: &Registrant| directory.person(&it.participant).is_some_and(|it| it.name.is_some());
+        let registered = registered(request, meeting)?;
+        let is_named = |pid: &String| directory.person(pid).is_some_and(|it| it.name.is_some());
         let is_sure = registered.is_empty() || has_pids || (is_matched && registered.iter().all(is_named));
         if !is_sure && !body.contains_key("walk_ins") {
             return Err(InputError::new(
@@ -133,9 +133,7 @@ pub(super) fn count(
             )
             .into());
         }
-        let is_new = |row: &&rows::Row| {
-            row.pid.as_ref().is_none_or(|pid| registered.iter().all(|it| it.participant != pid.to_string()))
-        };
+        let is_new = |row: &&rows::Row| row.pid.as_ref().is_none_or(|pid| !registered.contains(&pid.to_string()));
         body.entry("walk_ins").or_insert_with(|| rows.iter().filter(is_new).count().into());
     }
     let list = List::of(rows)?;
@@ -152,4 +150,33 @@ pub(super) fn count(
     body.insert("counts".into(), json!(list.counts(rules.parameters.smallest_cell)));
     body.insert("root".into(), list.prove()?.0.to_string().into());
     Ok(())
+}
+
+/// The pids of all who have registered for a meeting, however many: whoever is left out is recorded as a walk-in.
+fn registered(request: &PageRequest<'_>, meeting: &str) -> Result<BTreeSet<String>, PageError> {
+    let (all, _) = request.reader.walk::<Registrant>("meeting_listParticipants", request.of_id(meeting), usize::MAX)?;
+    Ok(all.into_iter().map(|it| it.participant).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Mutex;
+
+    use axum::http::Uri;
+    use plenary_rpc::reader::Reader;
+    use plenary_tests::node::Node;
+
+    use super::*;
+    use crate::{limits::ITEMS_MAX, page::Address};
+
+    #[test]
+    fn nobody_who_has_registered_is_left_out_of_the_count() {
+        let (node, address, tally) = (Node::with(1), Address::read(&Uri::from_static("/")).unwrap(), Mutex::default());
+        let pids = BTreeSet::from_iter((0..ITEMS_MAX + 100).map(|number| format!("f{number:031x}")));
+        for pid in &pids {
+            node.plant(&format!("fg-dlt/meeting/2/registration/{pid}"), "Registration", json!({ "mode": "remote" }));
+        }
+        let request = PageRequest::begin(Reader::new(&*node), &address, &tally).unwrap();
+        assert!(registered(&request, "2").unwrap().is_superset(&pids));
+    }
 }
