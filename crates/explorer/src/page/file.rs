@@ -2,8 +2,9 @@
 
 use plenary_core::Digest;
 use plenary_procedure::values::{Document, document};
+use plenary_rpc::answer::RecordLine;
 
-use crate::page::{PageError, PageRequest};
+use crate::page::{PageError, PageRequest, request::params};
 
 /// The longest text that a page shows in place.
 const SHOWN_BYTES_MAX: usize = 8 << 10;
@@ -49,7 +50,10 @@ impl File {
 
     /// The file with this fingerprint, as the first record that names it does.
     pub(crate) fn find(digest: &Digest, request: &PageRequest<'_>) -> Result<Option<Self>, PageError> {
-        let Some(first) = request.naming(digest)?.into_iter().next() else { return Ok(None) };
+        let naming = params([("document", digest.to_string().into())]);
+        let Some(first) = request.first::<RecordLine>("ledger_listRecords", naming, 1)?.items.pop() else {
+            return Ok(None);
+        };
         let named = request.record(first.id)?.map_or_default(|record| document::named(&record.body));
         named
             .iter()
