@@ -180,7 +180,7 @@ fn meeting(it: &Meeting, registration: Option<Time>, pages: &str) -> String {
     ];
     lines.extend(it.place.as_ref().map(|place| format!("Place: {place}")));
     if it.cancelled.is_none() {
-        lines.push(format!("Taking part: {}", it.participation.replace("both", "on-site or remote")));
+        lines.push(format!("Taking part: {}", it.participation_in_words()));
         lines.push(format!("Contributions until: {}", local(&it.zone, it.contributions.instant.0)));
         lines.extend(registration.map(|due| format!("Registration until: {}", local(&it.zone, due.0))));
     }

@@ -165,6 +165,13 @@ fn documents(view: &dyn View, arguments: &Arguments) -> Result<Page<Contribution
     subjects::page(view, arguments, Folder::prefix(&format!("{group}/contribution/")), item)
 }
 
+impl Meeting {
+    /// How one can take part, as people say it.
+    pub fn participation_in_words(&self) -> &str {
+        if self.participation == "both" { "on-site or remote" } else { &self.participation }
+    }
+}
+
 impl Shown for state::Meeting {
     type Answer = Meeting;
     const WORD: &'static str = "meeting";
