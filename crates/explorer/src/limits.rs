@@ -38,6 +38,12 @@ pub(crate) const TALLIED_MAX: u64 = 2_000;
 /// The contributions that the page of a meeting, a person or an organisation shows; a link leads to all.
 pub(crate) const CONTRIBUTIONS_SHOWN: usize = 100;
 
+/// The documents, the decisions or the actions that a meeting's page shows beside those; a link leads to all.
+pub(crate) const RESULTS_SHOWN: usize = 30;
+
+/// The meetings, the documents of an agenda or the steps of a provenance, each of up to a kilobyte, on one page.
+pub(crate) const ROWS_SHOWN: usize = 120;
+
 /// The people that one list shows, so that its page stays below 150 kB where each has an organisation of their own.
 pub(crate) const PEOPLE_SHOWN: usize = 160;
 

@@ -3,7 +3,10 @@
 use askama::Template;
 use plenary_rpc::answer::Meeting;
 
-use crate::page::{Layout, PageError, PageRequest, filters};
+use crate::{
+    limits,
+    page::{Layout, PageError, PageRequest, Portion, filters},
+};
 
 pub(crate) mod agenda;
 pub(crate) mod meeting;
@@ -15,6 +18,7 @@ pub(crate) mod schedule;
 struct Meetings {
     layout: Layout,
     meetings: Vec<Meeting>,
+    next: Option<String>,
     is_truncated: bool,
 }
 
@@ -32,5 +36,6 @@ pub(crate) const fn standing(meeting: &Meeting) -> &'static str {
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
     let mut all = request.all::<Meeting>()?;
     all.items.sort_by(|one, other| other.starts.cmp(&one.starts).then_with(|| one.id.cmp(&other.id)));
-    Ok(Meetings { layout: request.layout("Meetings"), meetings: all.items, is_truncated: all.is_truncated }.render()?)
+    let Portion { items: meetings, next, .. } = Portion::of(all.items, limits::ROWS_SHOWN, request)?;
+    Ok(Meetings { layout: request.layout("Meetings"), meetings, next, is_truncated: all.is_truncated }.render()?)
 }

@@ -13,6 +13,7 @@ pub(crate) mod layout;
 pub(crate) mod link;
 pub(crate) mod offer;
 pub(crate) mod offices;
+pub(crate) mod portion;
 pub(crate) mod record_row;
 pub(crate) mod request;
 pub(crate) mod story;
@@ -28,6 +29,7 @@ pub(crate) use self::{
     finding::Finding,
     layout::{Heading, Layout, OF_GROUP},
     link::Link,
+    portion::Portion,
     record_row::RecordRow,
     request::{Names, PageRequest},
     story::Story,

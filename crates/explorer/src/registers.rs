@@ -7,8 +7,9 @@ use plenary_procedure::record::RecordType as Act;
 use plenary_rpc::answer::{Action, Decision, Document, Liaison, Named, Page, Proposal, RecordLine};
 use serde::de::DeserializeOwned;
 
-use crate::page::{
-    Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, link, offer, request::params,
+use crate::{
+    limits,
+    page::{Layout, Link, PageError, PageRequest, RecordRow, Version, filters, format, link, offer, request::params},
 };
 
 pub(crate) mod paper;
@@ -29,6 +30,11 @@ pub(crate) trait Registered: Named + DeserializeOwned {
 
     fn entry(self, request: &PageRequest<'_>) -> Entry;
 
+    /// The meeting of which it is.
+    fn meeting(&self) -> Option<&str> {
+        None
+    }
+
     /// What it leads to: how that bears on it, and its subject within the group.
     fn related(&self) -> Vec<(&'static str, String)> {
         Vec::new()
@@ -43,6 +49,10 @@ impl Registered for Document {
         let detail = format!("{kind} of meeting {}, revision {}", self.meeting, self.revision);
         Entry { id: self.id, title: self.title, standing, detail, offers: Vec::new() }
     }
+
+    fn meeting(&self) -> Option<&str> {
+        Some(&self.meeting)
+    }
 }
 
 impl Registered for Decision {
@@ -52,6 +62,10 @@ impl Registered for Decision {
         let meeting = self.meeting.map_or_default(|meeting| format!(", at meeting {meeting}"));
         let detail = format!("Decided by the {}{meeting}", format::plain(&self.by));
         Entry { id: self.id, title: self.title, standing: self.basis, detail, offers: Vec::new() }
+    }
+
+    fn meeting(&self) -> Option<&str> {
+        self.meeting.as_deref()
     }
 
     fn related(&self) -> Vec<(&'static str, String)> {
@@ -79,6 +93,10 @@ impl Registered for Action {
             detail,
             offers,
         }
+    }
+
+    fn meeting(&self) -> Option<&str> {
+        self.meeting.as_deref()
     }
 
     fn related(&self) -> Vec<(&'static str, String)> {
@@ -133,6 +151,8 @@ impl Registered for Proposal {
 #[template(path = "register.html")]
 struct Register {
     layout: Layout,
+    /// The meeting whose they are, if not the whole group's.
+    of: Option<Link>,
     entries: Vec<Entry>,
     next: Option<String>,
 }
@@ -149,14 +169,60 @@ struct EntryPage {
     next: Option<String>,
 }
 
+/// The first of one kind that a meeting has.
+pub(crate) struct Results<T> {
+    pub(crate) items: Vec<T>,
+    /// Where all of them are, if there may be more.
+    pub(crate) all: Option<Link>,
+}
+
+impl<T: Registered> Results<T> {
+    /// Those of the meeting with this subject; `list` is the name of their list's page.
+    pub(crate) fn of(subject: &str, list: &str, request: &PageRequest<'_>) -> Result<Self, PageError> {
+        let Page { mut items, next_cursor, .. } = of_meeting(subject, None, request)?;
+        let all = (next_cursor.is_some() || limits::RESULTS_SHOWN < items.len()).then(|| Link {
+            label: format!("All {}", T::WORDS.1.to_lowercase()),
+            path: request.paths.with(list, "subject", subject),
+        });
+        items.truncate(limits::RESULTS_SHOWN);
+        Ok(Self { items, all })
+    }
+}
+
+/// Those of a meeting from a cursor on, until more are found than its page shows, or as many are read as a page may.
+fn of_meeting<T: Registered>(
+    subject: &str,
+    mut cursor: Option<String>,
+    request: &PageRequest<'_>,
+) -> Result<Page<T>, PageError> {
+    let label = subject.strip_prefix(&request.id("meeting/")).ok_or(PageError::Address)?;
+    let (mut items, mut read) = (Vec::new(), 0_usize);
+    loop {
+        let mut params = request.of_group();
+        params.extend(cursor.map(|cursor| ("cursor".to_owned(), cursor.into())));
+        let mut part: Page<T> = request.ask(T::LIST, &params)?;
+        read = read.saturating_add(part.items.len().max(1));
+        items.extend(part.items.drain(..).filter(|it| it.meeting() == Some(label)));
+        if part.next_cursor.is_none() || limits::RESULTS_SHOWN < items.len() || limits::ITEMS_MAX <= read {
+            return Ok(Page { items, ..part });
+        }
+        cursor = part.next_cursor;
+    }
+}
+
 /// The list, or the page of the one that the rest of the address names.
 pub(crate) fn page<T: Registered>(request: &PageRequest<'_>, rest: &[&str]) -> Result<String, PageError> {
     let (word, heading) = T::WORDS;
     match rest {
         [] => {
-            let part: Page<T> = request.part(T::LIST, request.of_group())?;
+            let (asked, group) = (&request.address.parameters, request.paths.usual.as_deref());
+            let part: Page<T> = match &asked.subject {
+                Some(subject) => of_meeting(subject, asked.cursor.clone(), request)?,
+                None => request.part(T::LIST, request.of_group())?,
+            };
+            let of = asked.subject.as_ref().map(|subject| link::to_subject(subject, &request.paths, group));
             let entries = part.items.into_iter().map(|item| item.entry(request)).collect();
-            Ok(Register { layout: request.layout(heading), entries, next: part.next_cursor }.render()?)
+            Ok(Register { layout: request.layout(heading), of, entries, next: part.next_cursor }.render()?)
         }
         [id] => {
             let (item, group) = (request.noun_or_records::<T>(word, id)?, request.group_name()?);

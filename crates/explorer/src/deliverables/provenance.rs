@@ -7,7 +7,8 @@ use plenary_rpc::answer::{Provenance, ProvenanceAct};
 
 use crate::{
     deliverables::diagram::{self, Diagram, Step},
-    page::{Layout, PageError, PageRequest, filters, format, link},
+    limits,
+    page::{Layout, PageError, PageRequest, Portion, filters, format, link},
 };
 
 #[derive(Template)]
@@ -17,19 +18,25 @@ struct ProvenancePage {
     id: String,
     steps: Vec<Step>,
     diagram: Diagram,
+    next: Option<String>,
     is_truncated: bool,
 }
 
 /// The page of a deliverable's provenance.
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let told: Provenance = request.ask("deliverable_getProvenance", &request.of_id(id))?;
-    let steps = steps(&told, request);
+    let Portion { first, items: mut steps, next } = Portion::of(steps(&told, request), limits::ROWS_SHOWN, request)?;
+    // No line leads to a step of an earlier page; the table names it.
+    for step in &mut steps {
+        step.earlier = step.earlier.iter().filter_map(|at| at.checked_sub(first)).collect();
+    }
     let page = ProvenancePage {
         layout: request.layout(&format!("How {id} came about")),
         diagram: diagram::draw(&steps),
         steps,
         id: told.id,
-        is_truncated: told.is_cut,
+        is_truncated: told.is_cut && next.is_none(),
+        next,
     };
     Ok(page.render()?)
 }

@@ -13,6 +13,7 @@ use crate::{
         File, Finding, Layout, Link, PageError, PageRequest, RecordRow, affiliation, filters, format, offer,
         request::params,
     },
+    registers::Results,
 };
 
 #[derive(Template)]
@@ -28,11 +29,18 @@ struct MeetingPage {
     present: Vec<Present>,
     has_more_present: bool,
     report_files: Vec<File>,
-    documents: Vec<Document>,
-    decisions: Vec<Decision>,
-    actions: Vec<Action>,
+    documents: Results<Document>,
+    decisions: Results<Decision>,
+    actions: Results<Action>,
     timeline: Vec<RecordRow>,
     next: Option<String>,
+}
+
+impl MeetingPage {
+    /// The lists that may have more of what came of it.
+    fn lists(&self) -> Vec<&Link> {
+        [&self.documents.all, &self.decisions.all, &self.actions.all].into_iter().flatten().collect()
+    }
 }
 
 /// The registered participants of one organisation.
@@ -51,7 +59,6 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
     let deadlines: Vec<DueDate> = request.ask("meeting_listDeadlines", &request.of_id(id))?;
     let registered = request.first("meeting_listParticipants", request.of_id(id), limits::PEOPLE_SHOWN)?;
     let findings = |notice: &Record| notice.line.findings.iter().cloned().map(Finding::from).collect();
-    let is_of_it = |other: &Option<String>| other.as_deref() == Some(id);
     let page = MeetingPage {
         layout: request.layout(&format!("Meeting {id}")).offering(offer::of_meeting(request, &meeting)),
         schedule: Schedule::of(&meeting, &deadlines, &request.today()),
@@ -61,9 +68,9 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         present: present(request, &meeting, registered.items)?,
         has_more_present: registered.is_truncated,
         report_files: report::latest(request, &meeting)?.map_or_default(|it| it.files),
-        documents: request.all::<Document>()?.items.into_iter().filter(|document| document.meeting == id).collect(),
-        decisions: request.all::<Decision>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
-        actions: request.all::<Action>()?.items.into_iter().filter(|it| is_of_it(&it.meeting)).collect(),
+        documents: Results::of(&subject, "papers", request)?,
+        decisions: Results::of(&subject, "decisions", request)?,
+        actions: Results::of(&subject, "actions", request)?,
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         meeting,

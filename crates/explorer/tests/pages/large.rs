@@ -138,6 +138,23 @@ async fn what_one_look_cannot_count_the_next_one_does() {
     }
 }
 
+/// A page and those to which it goes on, none of which is large.
+async fn parts(router: &Router, first: &str) -> Vec<Markup> {
+    let (mut next, mut parts) = (Some(first.to_owned()), Vec::new());
+    while let Some(path) = next {
+        let page = get(router, &path).await;
+        assert!(page.status == 200 && page.bytes <= 150_000, "{path}: {}, {} bytes", page.status, page.bytes);
+        next = link(&page.body, "Go on");
+        parts.push(Markup::read(&page.body));
+    }
+    parts
+}
+
+/// Where these pages lead, below a folder.
+fn below(pages: &[Markup], folder: &str) -> BTreeSet<String> {
+    pages.iter().flat_map(|page| &page.links).filter(|link| link.starts_with(folder)).cloned().collect()
+}
+
 /// So many rows, each a second after the one before.
 fn each_second(count: u32, day: &str, row: &str) -> String {
     Vec::from_iter((0..count).map(|at| format!("{day}T12:{:02}:{:02}Z {row}", at / 60, at % 60))).join("\n")
@@ -167,6 +184,63 @@ async fn what_happened_between_thousands_of_positions_is_told() {
     ] {
         let text = Markup::read(&get(&router, &format!("/deliverables/D1.1{page}")).await.body).text;
         assert!(words.iter().all(|it| text.contains(it)) && !text.contains("not all of it"), "{page}: {text}");
+    }
+}
+
+#[tokio::test]
+async fn a_long_provenance_goes_on_from_page_to_page() {
+    let case = Case::after("use determinations\n2018-02-03 objection.raise carla");
+    let case = case.then(&each_second(250, "2018-02-04", "objection.respond editor"));
+    let router = open(&case.node);
+    // Its text, the call, the objection, and the answers.
+    assert_eq!(below(&parts(&router, "/deliverables/D1.1/provenance").await, "/records/").len(), 253);
+    for cursor in ["253", "x"] {
+        assert_eq!(get(&router, &format!("/deliverables/D1.1/provenance?cursor={cursor}")).await.status, 400);
+    }
+}
+
+#[tokio::test]
+async fn every_meeting_and_all_of_a_long_agenda_are_reached() {
+    let title = format!("title={}", "Long-title".repeat(24));
+    let case = Case::after(&format!(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        256 times 2017-10-01 contribution.submit anna {title} documents=docs:text-%
+        2017-10-06 agenda.publish chair items=items:DLT-I-001..256
+        400 times 2017-10-07 meeting.announce tsb meeting=E% {title}"
+    ));
+    let router = open(&case.node);
+    let agenda = parts(&router, "/meetings/1/agenda").await;
+    assert_eq!((agenda.len(), below(&agenda, "/contributions/").len()), (3, 256));
+    assert!(agenda[0].text.contains("1 Opening") && agenda.iter().all(|page| page.text.contains("4.2 Use cases")));
+    assert_eq!(below(&parts(&router, "/meetings").await, "/meetings/E").len(), 400);
+}
+
+#[tokio::test]
+async fn a_full_meeting_has_a_small_page_that_leads_to_all_that_came_of_it() {
+    let case = Case::after(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        120 times 2017-10-01 contribution.submit anna documents=docs:text-%
+        2017-10-17T07:30:00Z meeting.open chair
+        2100 times 2017-10-18 document.submit tsb documents=docs:paper-%
+        130 times 2017-10-18 decision.record chair decision.document=doc:decision-%
+        130 times 2017-10-18 action.open chair title=Action-%
+        2017-10-19 meeting.announce tsb meeting=2 starts=2018-05-28 ends=2018-05-30
+        2017-10-20 document.submit tsb meeting=2",
+    );
+    crowd(&case.node, 200);
+    let router = open(&case.node);
+    for (meeting, words, folder, count) in [
+        (1, "All documents", "/papers/", 2_100),
+        (1, "All decisions", "/decisions/", 130),
+        (1, "All actions", "/actions/", 130),
+        (2, "All documents", "/papers/", 1),
+    ] {
+        let page = get(&router, &format!("/meetings/{meeting}")).await;
+        assert!(page.bytes <= 150_000, "{}", page.bytes);
+        let list = link(&page.body, words).unwrap_or_else(|| panic!("meeting {meeting} lacks {words}"));
+        assert_eq!(below(&parts(&router, &list).await, folder).len(), count, "{list}");
     }
 }
 
