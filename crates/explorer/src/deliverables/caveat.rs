@@ -1,5 +1,7 @@
 //! What whoever relies on a text should know of it: patents, declared interests, and challenges.
 
+use std::cmp::Reverse;
+
 use plenary_rpc::answer::{ChallengeLine, Disclosure, InterestLine, PatentLine};
 
 use crate::{
@@ -8,7 +10,7 @@ use crate::{
     page::{Link, PageRequest, format},
 };
 
-/// The latest of one kind.
+/// Those of one kind; of too many, those that speak against the text, and then the latest.
 pub(crate) struct Caveats {
     pub(crate) items: Vec<Caveat>,
     pub(crate) is_truncated: bool,
@@ -26,7 +28,8 @@ pub(crate) struct Caveat {
 impl Caveats {
     /// `unit` is what the text's editions are called, such as `version`.
     pub(crate) fn of_patents(patents: &[PatentLine], unit: &str, request: &PageRequest<'_>) -> Self {
-        Self::of(patents, |patent| {
+        let is_against = |it: &PatentLine| it.after_approval || it.option.is_some_and(|option| option.0 == 3);
+        Self::of(patents, is_against, |patent| {
             let declared = match patent.option.map(|option| option.0) {
                 None => "a third party has disclosed them, which says nothing of licences",
                 Some(1) => "the holder is prepared to license them free of charge (option 1)",
@@ -54,7 +57,8 @@ impl Caveats {
     }
 
     pub(crate) fn of_interests(interests: &[InterestLine], request: &PageRequest<'_>) -> Self {
-        Self::of(interests, |interest| Caveat {
+        let is_against = |_: &InterestLine| false;
+        Self::of(interests, is_against, |interest| Caveat {
             what: Link { label: format::title(&interest.nature), path: request.paths.to("records", interest.record) },
             says: interest
                 .objection
@@ -66,7 +70,8 @@ impl Caveats {
     }
 
     pub(crate) fn of_challenges(challenges: &[ChallengeLine], request: &PageRequest<'_>) -> Self {
-        Self::of(challenges, |challenge| {
+        let is_against = |it: &ChallengeLine| it.result.as_deref().is_none_or(|result| result == "upheld");
+        Self::of(challenges, is_against, |challenge| {
             let ground = match challenge.ground.as_str() {
                 "procedure" => "the procedure was not followed",
                 "objection" => "an objection was not considered on its merits",
@@ -89,8 +94,11 @@ impl Caveats {
         })
     }
 
-    fn of<T>(all: &[T], describe: impl Fn(&T) -> Caveat) -> Self {
-        let left_out = all.len().saturating_sub(limits::CAVEATS_SHOWN);
-        Self { items: all.iter().skip(left_out).map(describe).collect(), is_truncated: 0 < left_out }
+    fn of<T>(all: &[T], is_against: impl Fn(&T) -> bool, describe: impl Fn(&T) -> Caveat) -> Self {
+        let mut shown = Vec::from_iter(all.iter().enumerate());
+        shown.sort_by_key(|(place, it)| Reverse((is_against(it), *place)));
+        shown.truncate(limits::CAVEATS_SHOWN);
+        shown.sort_by_key(|(place, _)| *place);
+        Self { is_truncated: shown.len() < all.len(), items: shown.into_iter().map(|(_, it)| describe(it)).collect() }
     }
 }

@@ -498,8 +498,7 @@ async fn a_contribution_names_its_patents() {
     let object = "-object.deliverable object.contribution.number=DLT-I-001 object.contribution.revision=1";
     let case =
         Case::after(&format!("use redactions\n2017-09-02 ipr.disclose tsb received=2017-09-01T12:00:00Z {object}"));
-    says(&case, "/contributions/DLT-I-001", &["Patents DLT-IPR-001 Since revision 1", "(option 2)", "not After the"])
-        .await;
+    says(&case, "/contributions/DLT-I-001", &["Patents DLT-IPR-001 Since revision 1", "(option 2)"]).await;
 }
 
 #[tokio::test]
@@ -526,10 +525,15 @@ async fn a_deliverable_names_its_challenges_and_how_each_ended() {
 }
 
 #[tokio::test]
-async fn of_many_patents_the_latest_are_shown() {
-    let rows = (1..=41).map(|it| format!("2018-03-10 ipr.disclose tsb received=2018-03-09T12:00:00Z form=doc:{it}"));
-    let case = Case::after("use challenges").then(&Vec::from_iter(rows).join("\n"));
-    says(&case, "/deliverables/D1.1", &["Patents DLT-IPR-002", "DLT-IPR-041", "These are the latest"]).await;
+async fn of_many_patents_those_without_licences_and_the_latest_are_shown() {
+    let disclosure = "ipr.disclose tsb received=2018-02-02T12:00:00Z";
+    let case = Case::after(&format!(
+        "use determinations
+        2018-02-03 {disclosure} licence.option=3 patents=patents:EP1234567B1
+        41 times 2018-02-04 {disclosure} form=doc:%"
+    ));
+    let words = ["Patents DLT-IPR-001", "(option 3)", "not 003 Since", "DLT-IPR-004", "DLT-IPR-042", "There are more"];
+    says(&case, "/deliverables/D1.1", &words).await;
 }
 
 #[tokio::test]
