@@ -50,6 +50,9 @@ pub fn show(
     if let Some(cursor) = found.get("next_cursor").and_then(Value::as_str) {
         screen.say(&format!("there are more: --cursor {cursor}"));
     }
+    if found.get("is_cut") == Some(&Value::Bool(true)) {
+        screen.say("this is only its beginning: there is more than a node tells at once");
+    }
     screen.done(answer.next)
 }
 

@@ -3,6 +3,7 @@
 use plenary_cli::exit::Exit;
 use plenary_core::{record::NAMESPACE, signature::sign};
 use plenary_procedure::values::document::manifest;
+use plenary_rpc::limits::PROVENANCE_MAX;
 use plenary_tests::{
     keys::secret,
     openssh::is_signed_by,
@@ -161,4 +162,32 @@ fn a_document_is_shown_with_what_its_meeting_did_with_it() {
     assert!(text.lines().any(|line| line.contains("disposed of") && line.ends_with(" agreed")), "{text}");
     let json: Value = serde_json::from_str(&desk.must("document show DLT-TD-001 --json").data).unwrap();
     assert_eq!(json["disposal"]["record"], case.record.to_string(), "{json}");
+}
+
+#[test]
+fn a_deliverable_is_shown_with_what_came_after_its_agreement() {
+    let case = Case::after(
+        "use challenges
+        2018-03-04 determination.challenge anna
+        2018-03-10 ipr.disclose tsb received=2018-03-09T12:00:00Z licence.option=3 patents=patents:EP1234567B1
+        2018-03-11 deadline.waive chair rule=R71 deliverable=D1.1 reason=text-changed document=doc:reasons
+        2018-05-28 meeting.open chair meeting=2
+        2018-05-28 challenge.answer chair
+        2018-05-29 determination.challenge anna appeals=D1.1-CH-1",
+    );
+    let desk = Desk::new(&serve(&case.node), october);
+    let shown = desk.must("deliverable show D1.1").data;
+    for words in ["option 3, disclosed after the agreement, rule R71 waived", "taking D1.1-CH-1 to the parent group"] {
+        assert!(shown.contains(words), "{words}: {shown}");
+    }
+}
+
+#[test]
+fn a_provenance_that_is_cut_says_so() {
+    let case = Case::after("use determinations");
+    let desk = Desk::new(&serve(&case.node), october);
+    let is_said_to_be_cut = || desk.must("deliverable provenance D1.1").talk.contains("only its beginning");
+    assert!(!is_said_to_be_cut());
+    case.node.lengthen("fg-dlt/deliverable/D1.1", PROVENANCE_MAX + 2);
+    assert!(is_said_to_be_cut());
 }

@@ -157,7 +157,8 @@ fn more(deliverable: &Deliverable) -> Vec<Fact> {
     ];
     facts.extend(challenges.iter().map(|it| {
         let result = it.result.as_deref().unwrap_or("not answered yet");
-        ("challenge", Some(format!("{} of {} by {} ({}): {result}", it.id, it.call, it.by, it.ground)))
+        let appeal = it.appeals.as_ref().map_or_default(|earlier| format!(", taking {earlier} to the parent group"));
+        ("challenge", Some(format!("{} of {} by {} ({}){appeal}: {result}", it.id, it.call, it.by, it.ground)))
     }));
     facts.extend(interests.iter().map(|it| {
         let about = it.objection.as_ref().map_or_default(|objection| format!(", in {objection}"));

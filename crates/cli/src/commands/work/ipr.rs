@@ -11,7 +11,9 @@ use crate::{
 pub fn declared(patent: &PatentLine) -> String {
     let holder = patent.holder.as_deref().unwrap_or("a holder who is not known");
     let option = patent.option.map_or_else(|| "by a third party".to_owned(), |option| format!("option {option}"));
-    format!("{} of {holder}: {option}", patent.disclosure)
+    let late = if patent.after_approval { ", disclosed after the agreement" } else { "" };
+    let waived = patent.waiver.map_or("", |_| ", rule R71 waived");
+    format!("{} of {holder}: {option}{late}{waived}", patent.disclosure)
 }
 
 impl Noun for Disclosure {
