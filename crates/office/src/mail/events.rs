@@ -146,11 +146,11 @@ mod tests {
     use super::*;
     use crate::mail::tests::office;
 
-    /// The organisations to which the last record is news.
-    fn organizations(case: &Case) -> Vec<String> {
+    /// To whom the last record is news; no participant of these ledgers has given an address.
+    fn recipients(case: &Case) -> Vec<String> {
         let (office, index) = (office(case), case.node.record_index(&case.record).unwrap().unwrap());
         let (file, outcome) = office.reader().entry(index).unwrap().unwrap();
-        audience(&office, file.record(), &outcome).unwrap().into_iter().filter(|to| !to.contains('/')).collect()
+        audience(&office, file.record(), &outcome).unwrap()
     }
 
     #[test]
@@ -158,8 +158,8 @@ mod tests {
         let answer = "2018-05-28 meeting.open chair meeting=2\n2018-05-28 challenge.answer chair";
         for (challenger, told) in [("swisscom", &["swisscom"][..]), ("anna", &[])] {
             let case = Case::after(&format!("use challenges\n2018-03-04 determination.challenge {challenger}"));
-            assert_eq!(organizations(&case), [""; 0]);
-            assert_eq!(organizations(&case.then(answer)), told);
+            assert_eq!(recipients(&case), [""; 0]);
+            assert_eq!(recipients(&case.then(answer)), told);
         }
     }
 }
