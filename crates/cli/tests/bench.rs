@@ -114,7 +114,11 @@ fn a_kept_network_is_gone_on_with_and_put_to_every_trial() {
     assert_eq!(due, 2 * before);
     let pages = figures["pages"]["first"].as_array().unwrap();
     assert!(pages.iter().all(|page| page[1].as_u64().unwrap() <= 150_000), "{pages:?}");
-    for own in ["/me (chair)", "/acts/meeting.announce (secretariat)"] {
-        assert!(pages.iter().any(|page| page[0] == own), "{own}: {pages:?}");
+    let bytes = |name: &str| pages.iter().find(|page| page[0] == name).and_then(|page| page[1].as_u64());
+    for name in ["/me (chair)", "/acts/meeting.announce (secretariat)", "/papers/BEN-TD-001", "/actions/M2-A001"] {
+        assert!(bytes(name).is_some(), "{name}: {pages:?}");
     }
+    // The first has no certificate, and its page says no more than that.
+    let [called, agreed] = ["D2", "D3"].map(|id| bytes(&format!("/deliverables/{id}/certificate")).unwrap());
+    assert!(called + 1_000 < agreed && Some(20_000) < bytes("/meetings/1/agenda"), "{pages:?}");
 }

@@ -26,6 +26,7 @@ mod report;
 pub mod saturation;
 pub mod sender;
 pub mod setup;
+pub mod sitting;
 pub mod trials;
 pub mod visitor;
 pub mod workload;
@@ -177,13 +178,15 @@ impl Bench<'_> {
     /// Lets the group grow and answer a call, as far as that is asked for; also gives the deliverable of the call.
     async fn crowd(&self, load: &mut Load<'_>, screen: &mut Screen<'_>) -> Result<(Crowd, String), Problem> {
         let BenchArgs { signers, organisations, positions, .. } = *self.args;
-        let participants = self.args.participants.max(signers);
+        let has_pages = self.args.also.contains(&BenchTrial::Pages);
+        // A text is agreed for the pages, and its editor may not be the chair.
+        let participants = self.args.participants.max(signers).max(if has_pages { 2 } else { 0 });
         let mut crowd = Crowd { participants, organisations, ..Crowd::default() };
         if signers < participants.max(organisations) {
             screen.say(&format!("going on with {participants} participants and {organisations} organisations"));
             crowd.enrolments = group::widen(load, participants, organisations).await?;
         }
-        if positions == 0 && !self.args.also.contains(&BenchTrial::Pages) {
+        if positions == 0 && !has_pages {
             return Ok((crowd, String::new()));
         }
         screen.say(&format!("opening a call, and sending {positions} positions"));

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 use plenary_core::RecordFile;
 use plenary_rpc::{
-    answer::{Deliverable, Named, Organization, Participant, SubmissionState},
+    answer::{Deliverable, Named, Organization, Participant},
     client::Part,
     limits::PAGE_MAX,
 };
@@ -22,7 +22,7 @@ const PARTS: u64 = 5;
 /// Puts the newest edition of the rules in force on a new ledger, and founds the group under it.
 pub async fn found(load: &Load<'_>, machine: &Machine) -> Result<(), Problem> {
     edition::activate(load.network).await?;
-    record(load, &setup::founding(load.network, machine.now())?).await
+    record(load, &setup::founding(load.network, machine.now())?).await.map(drop)
 }
 
 /// Lets the group have so many members; what it cost to enrol those that it lacked.
@@ -41,7 +41,8 @@ pub async fn ask(load: &Load<'_>, machine: &Machine) -> Result<String, Problem> 
         record(load, &[setup::appointment(load.network, chair, machine.now())?]).await?;
     }
     let deliverable = format!("D{}", earlier.saturating_add(1));
-    record(load, &setup::call(load.network, chair, &deliverable, machine.now())?).await?;
+    record(load, &setup::call(load.network, [chair, load.workload.editor()?], (&deliverable, None), machine.now())?)
+        .await?;
     Ok(deliverable)
 }
 
@@ -56,19 +57,26 @@ pub async fn answer(load: &Load<'_>, deliverable: &str, positions: u64) -> Resul
 }
 
 /// Sends records that build on each other, one after the other, and waits until all nodes have them.
-async fn record(load: &Load<'_>, files: &[RecordFile]) -> Result<(), Problem> {
+///
+/// Gives the number that each has got, or an empty text.
+pub async fn record(load: &Load<'_>, files: &[RecordFile]) -> Result<Vec<String>, Problem> {
     let nodes = load.nodes()?;
-    let client = nodes.client()?;
+    let (client, mut numbers) = (nodes.client()?, Vec::new());
     for file in files {
-        if client.submit(&file.to_string(), PATIENCE).await?.state != SubmissionState::Final {
+        let Some(line) = client.submit(&file.to_string(), PATIENCE).await?.record else {
             return Err(Problem::Pending { id: file.id(), later: "look at the nodes' logs".to_owned() });
-        }
+        };
+        numbers.push(line.number.unwrap_or_default());
     }
-    nodes.await_receipts().await
+    nodes.await_receipts().await?;
+    Ok(numbers)
 }
 
 /// The ids of all that there are of a kind.
-async fn ids<T: Named + DeserializeOwned>(load: &Load<'_>, id: fn(T) -> String) -> Result<BTreeSet<String>, Problem> {
+pub async fn ids<T: Named + DeserializeOwned>(
+    load: &Load<'_>,
+    id: fn(T) -> String,
+) -> Result<BTreeSet<String>, Problem> {
     let (client, mut ids, mut cursor) = (load.nodes()?.client()?, BTreeSet::new(), None);
     loop {
         let page = client.nouns(None, &Part { limit: Some(PAGE_MAX), cursor }).await?;

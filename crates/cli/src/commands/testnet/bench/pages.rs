@@ -12,13 +12,14 @@ use super::{
     figures::{Pages, ms},
     load::Load,
     nodes::{self, Nodes},
+    sitting,
     visitor::{ORIGIN, Visitor},
     workload::Member,
 };
 use crate::problem::Problem;
 
 /// The pages that anybody can read of the benchmark's group.
-const PAGES: [&str; 40] = [
+const PAGES: [&str; 49] = [
     "/",
     "/group",
     "/rules",
@@ -26,6 +27,7 @@ const PAGES: [&str; 40] = [
     "/meetings",
     "/meetings/1",
     "/meetings/1/agenda",
+    "/meetings/SITTING",
     "/contributions",
     "/contributions/BEN-I-001",
     "/contributions?find=nowhere",
@@ -39,11 +41,19 @@ const PAGES: [&str; 40] = [
     "/deliverables/CALLED/provenance",
     "/deliverables/CALLED/certificate",
     "/deliverables/CALLED/positions.json",
+    "/deliverables/AGREED",
+    "/deliverables/AGREED/provenance",
+    "/deliverables/AGREED/certificate",
     "/papers",
+    "/papers/PAPER",
     "/decisions",
+    "/decisions/DECISION",
     "/actions",
+    "/actions/ACTION",
     "/liaisons",
+    "/liaisons/LIAISON",
     "/proposals",
+    "/proposals/PROPOSAL",
     "/records",
     "/records?subject=fg-bench/meeting/1",
     "/records/ENTRY",
@@ -74,7 +84,7 @@ const OWN_PAGES: [&str; 14] = [
     "/deliverables/CALLED",
     "/records/ENTRY",
     "/lists/participants",
-    "/lists/registrations/1",
+    "/lists/registrations/SITTING",
     "/lists/organisations",
     "/lists/contributions",
 ];
@@ -125,8 +135,8 @@ impl Visit {
     }
 }
 
-/// What fills in the address of a page: the largest of the last blocks, its first record, and so on.
-async fn filling(load: &Load<'_>, called: &str) -> Result<impl Fn(&str) -> String, Problem> {
+/// What stands for the words in the addresses of pages: the largest of the last blocks, its first record, and so on.
+async fn words(load: &Load<'_>, called: &str) -> Result<Vec<(&'static str, String)>, Problem> {
     let client = load.nodes()?.client()?;
     let (last, mut largest) = (client.head().await?.height.0, (0, 0, 0));
     for height in (last.saturating_sub(BLOCKS_COMPARED)..=last).filter_map(Height::new) {
@@ -136,19 +146,20 @@ async fn filling(load: &Load<'_>, called: &str) -> Result<impl Fn(&str) -> Strin
     let (_, height, entry) = largest;
     let source = if load.args.organisations == 0 { "tsb" } else { "org-0" };
     let pid = load.workload.chair()?.who.to_string();
-    let words = [
+    Ok(vec![
         ("PID", pid),
         ("SOURCE", source.into()),
         ("CALLED", called.into()),
         ("ENTRY", entry.to_string()),
         ("HEIGHT", height.to_string()),
-    ];
-    Ok(move |page: &str| words.iter().fold(page.to_owned(), |page, (word, value)| page.replace(word, value)))
+    ])
 }
 
 /// Starts the node `name` again, and calls for its pages; `called` is the group's deliverable.
 pub async fn measure(load: &Load<'_>, name: &String, called: &str) -> Result<Pages, Problem> {
-    let (network, names, filled) = (load.network, slice::from_ref(name), filling(load, called).await?);
+    let (network, names, mut words) = (load.network, slice::from_ref(name), words(load, called).await?);
+    words.extend(sitting::hold(load, clock::now()).await?);
+    let filled = |page: &str| words.iter().fold(page.to_owned(), |page, (word, value)| page.replace(word, value));
     let (ledger, tsb, all) = (Genesis::ledger(&network.genesis()?), Member::of(network, "tsb")?, load.nodes()?);
     let chair = Visitor::of(load.workload.chair()?, "participant")?;
     let visitors = [("chair", chair), ("secretariat", Visitor::of(&tsb, "organization")?)];
@@ -163,10 +174,10 @@ pub async fn measure(load: &Load<'_>, name: &String, called: &str) -> Result<Pag
     let start_ms = nodes::start(network, name, height).await?;
 
     let (client, node) = (Client::new(&network.url(name)?)?, Nodes::of(network, names)?);
-    let (started_mib, mut visits) = (node.memory_mib()?, Vec::from(PAGES.map(&filled).map(Visit::public)));
+    let (started_mib, mut visits) = (node.memory_mib()?, Vec::from(PAGES.map(filled).map(Visit::public)));
     for (who, visitor) in visitors {
         let session = Some((who, visitor.sign_in(&client, &ledger).await?));
-        let paths = OWN_PAGES.map(&filled).into_iter().chain(RecordType::all().map(|it| format!("/acts/{it}")));
+        let paths = OWN_PAGES.map(filled).into_iter().chain(RecordType::all().map(|it| format!("/acts/{it}")));
         visits.extend(paths.map(|path| Visit { path, session: session.clone() }));
     }
     visits.extend(SEARCHES.map(str::to_owned).map(Visit::public));

@@ -6,7 +6,7 @@ use plenary_core::{Clock, Date, Demand, Digest, Genesis, Moment, RecordFile};
 use plenary_procedure::values::{Deadline, Document, Words, Zone, document::manifest};
 use serde_json::{Value, json};
 
-use super::workload::{MEETING, Member, sign};
+use super::workload::{MEETING, Member, document, sign, with};
 use crate::{
     commands::testnet::network::{Founding, Testnet, validators},
     problem::Problem,
@@ -55,7 +55,8 @@ pub fn founding(network: &Testnet, now: Moment) -> Result<Vec<RecordFile>, Probl
         (Genesis::ledger(&network.genesis()?), Member::of(network, "tsag")?, Member::of(network, "tsb")?);
     let ruleset = sign(ledger, now, "ruleset", &[("parent", &tsag)], ruleset())?;
     let group = sign(ledger, now, "group.establish", &[("parent", &tsag)], group(ruleset.id(), now)?)?;
-    Ok(vec![ruleset, group, sign(ledger, now, "meeting.announce", &[("secretariat", &tsb)], meeting(now)?)?])
+    let notice = meeting(MEETING, DAYS_AHEAD, now)?;
+    Ok(vec![ruleset, group, sign(ledger, now, "meeting.announce", &[("secretariat", &tsb)], notice)?])
 }
 
 /// The record that appoints the chair.
@@ -67,35 +68,41 @@ pub fn appointment(network: &Testnet, chair: &Member, now: Moment) -> Result<Rec
     sign(Genesis::ledger(&network.genesis()?), now, "role.appoint", &[("parent", &Member::of(network, "tsag")?)], body)
 }
 
-/// The records that adopt a deliverable, publish its text and open a call on it.
-pub fn call(network: &Testnet, chair: &Member, deliverable: &str, now: Moment) -> Result<Vec<RecordFile>, Problem> {
-    let ledger = Genesis::ledger(&network.genesis()?);
-    let documents = json!([{ "digest": digest(deliverable), "bytes": deliverable.len(), "media_type": "text/plain" }]);
-    let text: Vec<Document> =
-        serde_json::from_value(documents.clone()).map_err(|_| Problem::Defect("a text is malformed"))?;
+/// The records that adopt a deliverable, publish its text and open a call on it, in a meeting if one is given.
+pub fn call(
+    network: &Testnet,
+    [chair, editor]: [&Member; 2],
+    (deliverable, meeting): (&str, Option<&str>),
+    now: Moment,
+) -> Result<Vec<RecordFile>, Problem> {
+    let (ledger, documents) = (Genesis::ledger(&network.genesis()?), [document(deliverable)]);
     let item = json!({
-        "number": deliverable, "title": "Synthetic report", "kind": "technical-report", "editors": [chair.who.as_str()],
-        "decision": { "by": "group", "basis": "consensus" },
+        "number": deliverable, "title": "Synthetic report", "kind": "technical-report",
+        "editors": [editor.who.as_str()], "decision": { "by": "group", "basis": "consensus" },
     });
     let version = json!({ "deliverable": deliverable, "version": 1, "documents": documents, "stability": "stable" });
     let call = json!({
-        "deliverable": deliverable, "manifest": manifest(&text).to_string(), "level": "consensus", "mode": "electronic",
-        "closes": now.plus_ms(CALL_MS).to_string(),
+        "deliverable": deliverable, "manifest": text(deliverable)?, "level": "consensus",
+        "mode": meeting.map_or("electronic", |_| "meeting"), "closes": now.plus_ms(CALL_MS).to_string(),
     });
-    [("workitem.adopt", "chair", item), ("baseline.publish", "editor", version), ("call.open", "chair", call)]
+    let call = with(call, "meeting", meeting.map(Value::from));
+    let (chair, editor) = (("chair", chair), ("editor", editor));
+    [("workitem.adopt", chair, item), ("baseline.publish", editor, version), ("call.open", chair, call)]
         .into_iter()
-        .map(|(record_type, role, body)| sign(ledger, now, record_type, &[(role, chair)], body))
+        .map(|(record_type, signer, body)| sign(ledger, now, record_type, &[signer], body))
         .collect()
 }
 
-fn digest(text: &str) -> String {
-    Digest::of(text.as_bytes()).to_string()
+/// The manifest of a deliverable's text.
+pub fn text(deliverable: &str) -> Result<String, Problem> {
+    let text: Document =
+        serde_json::from_value(document(deliverable)).map_err(|_| Problem::Defect("a text is malformed"))?;
+    Ok(manifest(&[text]).to_string())
 }
 
 fn ruleset() -> Value {
     json!({
-        "title": "Synthetic terms of reference", "edition": "synthetic",
-        "document": { "digest": digest("terms"), "bytes": 5, "media_type": "text/plain" },
+        "title": "Synthetic terms of reference", "edition": "synthetic", "document": document("terms"),
         "parameters": {
             "contribution_days": CONTRIBUTION_DAYS, "notice_days": 28, "registration_days": 7, "entry_days": 3,
             "lifetime_months": 18, "call_days": 28, "recall_days": 21, "transmission_days": 28,
@@ -116,17 +123,18 @@ fn group(ruleset: Digest, now: Moment) -> Result<Value, Problem> {
     }))
 }
 
-fn meeting(now: Moment) -> Result<Value, Problem> {
+/// The notice of a meeting of two days that begins in so many.
+pub fn meeting(label: &str, days_ahead: u32, now: Moment) -> Result<Value, Problem> {
     let none = || Problem::Defect("the meeting has no date");
     let zone_table: Zone = serde_json::from_value(zone()).map_err(|_| none())?;
-    let first = Date::at(now, 0).and_then(|today| today.plus_days(DAYS_AHEAD)).ok_or_else(none)?;
+    let first = Date::at(now, 0).and_then(|today| today.plus_days(days_ahead)).ok_or_else(none)?;
     let due = first.minus_days(CONTRIBUTION_DAYS).ok_or_else(none)?;
     let due = Deadline::resolve(Words::By, due, &zone_table).ok_or_else(none)?;
     let due = serde_json::to_value(due).map_err(|_| none())?;
-    let opens = first.begins(0).ok_or_else(none)?;
+    let (opens, last) = first.begins(0).zip(first.plus_days(1)).ok_or_else(none)?;
     Ok(json!({
-        "meeting": MEETING, "kind": "electronic", "title": "Synthetic meeting",
-        "starts": { "date": first.to_string(), "instant": opens.to_string() }, "ends": first.to_string(),
+        "meeting": label, "kind": "electronic", "title": "Synthetic meeting",
+        "starts": { "date": first.to_string(), "instant": opens.to_string() }, "ends": last.to_string(),
         "participation": "remote", "zone": zone(), "contributions": due,
     }))
 }

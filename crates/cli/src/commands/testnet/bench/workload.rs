@@ -77,7 +77,12 @@ impl Workload {
         Ok(())
     }
 
-    /// The first participant, who is also the chair and the editor.
+    /// The last participant, who edits the texts.
+    pub fn editor(&self) -> Result<&Member, Problem> {
+        self.participants.last().ok_or(Problem::Defect("nobody signs"))
+    }
+
+    /// The first participant, who is the chair.
     pub fn chair(&self) -> Result<&Member, Problem> {
         self.participants.first().ok_or(Problem::Defect("nobody signs"))
     }
@@ -115,6 +120,15 @@ impl Workload {
         Ok(signed.iter().flatten().map(ToString::to_string).collect())
     }
 
+    /// The records by which the first participants, `most` at most, register for a meeting.
+    pub fn attendances(&self, meeting: &str, most: u64) -> Result<Vec<String>, Problem> {
+        on_all_cores(0..count(&self.participants).min(most), |number| {
+            let who = in_turn(&self.participants, number).ok_or(Problem::Defect("nobody signs"))?;
+            let body = json!({ "meeting": meeting, "mode": "remote" });
+            Ok(sign(self.ledger, self.signed, "meeting.register", &[("participant", who)], body)?.to_string())
+        })
+    }
+
     /// The positions with these numbers in a call: each participant's, then each organisation's, then all once more.
     pub fn positions(&self, call: &str, numbers: Range<u64>) -> Result<Vec<String>, Problem> {
         let participants = self.participants.iter().map(|it| ("participant", it));
@@ -144,12 +158,9 @@ impl Workload {
 
     fn contribution(&self, number: u64) -> Result<String, Problem> {
         let title = format!("Synthetic contribution {number}");
-        let document = json!({
-            "digest": Digest::of(title.as_bytes()).to_string(), "bytes": title.len(), "media_type": "text/plain",
-        });
         let body = json!({
             "meeting": MEETING, "title": title, "purpose": "information", "language": "en", "layout": "template",
-            "documents": [document], "copyright": "acknowledged",
+            "documents": [document(&title)], "copyright": "acknowledged",
         });
         let body = with(body, "sources", in_turn(&self.organisations, number).map(|it| json!([it.who.as_str()])));
         let author = in_turn(&self.participants, number).ok_or(Problem::Defect("nobody signs"))?;
@@ -186,6 +197,11 @@ pub fn sign(
         .map_err(|_| Problem::Defect("a record of the benchmark is malformed"))
 }
 
+/// How a record names a file with this text.
+pub fn document(text: &str) -> Value {
+    json!({ "digest": Digest::of(text.as_bytes()).to_string(), "bytes": text.len(), "media_type": "text/plain" })
+}
+
 /// The body that registers an organisation with its key.
 pub fn registration(it: &Member) -> Value {
     let title = format!("Synthetic organisation {}", it.who);
@@ -207,7 +223,7 @@ fn in_turn<T>(all: &[T], number: u64) -> Option<&T> {
 }
 
 /// A body with one more field, if that has a value.
-fn with(mut body: Value, field: &str, value: Option<Value>) -> Value {
+pub fn with(mut body: Value, field: &str, value: Option<Value>) -> Value {
     if let Some((fields, value)) = body.as_object_mut().zip(value) {
         fields.insert(field.to_owned(), value);
     }
