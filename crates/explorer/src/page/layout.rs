@@ -185,7 +185,8 @@ impl Layout {
     /// This page for programs. For a single item that is the whole item, whatever part of its timeline is shown.
     pub(crate) fn json(&self) -> Option<String> {
         let name = if self.name.is_empty() { "index" } else { &self.name };
-        let is_list = !name.contains('/');
+        // These go on by a cursor that their methods do not know.
+        let is_list = !name.contains('/') && !["group", "meetings", "network"].contains(&name);
         let query = if is_list { self.query.clone() } else { self.query.going_on(None) };
         (!self.is_search && name != "search" && !self.is_personal)
             .then(|| query.at(self.paths.page(&format!("{name}.json"))))
@@ -225,6 +226,16 @@ mod tests {
 
     use super::*;
     use crate::limits::PAST_RECORDS_MAX;
+
+    #[test]
+    fn programs_get_a_cursor_only_where_their_method_takes_it() {
+        for (page, query) in
+            [("papers", "?cursor=1"), ("group", ""), ("meetings", ""), ("network", ""), ("papers/1", "")]
+        {
+            let address = Address::read(&format!("/{page}?cursor=1").parse().unwrap());
+            assert_eq!(Layout::bare(address.as_ref(), "").json(), Some(format!("/{page}.json{query}")));
+        }
+    }
 
     #[test]
     fn a_page_of_the_past_is_offered_where_there_is_one() {
