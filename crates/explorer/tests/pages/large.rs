@@ -188,6 +188,15 @@ async fn what_happened_between_thousands_of_positions_is_told() {
 }
 
 #[tokio::test]
+async fn of_a_story_that_is_too_long_the_end_is_read_too() {
+    let case = Case::after("use determinations\n2018-02-03 objection.raise carla")
+        .then(&each_second(2_100, "2018-02-04", "objection.respond editor"))
+        .then("2018-02-06 baseline.publish editor version=2 documents=docs:text-2");
+    let text = Markup::read(&get(&open(&case.node), "/deliverables/D1.1").await.body).text;
+    assert!(["against clause 3.2", "Version 2", "not all of it"].iter().all(|it| text.contains(it)), "{text}");
+}
+
+#[tokio::test]
 async fn a_long_provenance_goes_on_from_page_to_page() {
     let case = Case::after("use determinations\n2018-02-03 objection.raise carla");
     let case = case.then(&each_second(250, "2018-02-04", "objection.respond editor"));
