@@ -28,7 +28,7 @@ pub(crate) struct Caveat {
 impl Caveats {
     /// `unit` is what the text's editions are called, such as `version`.
     pub(crate) fn of_patents(patents: &[PatentLine], unit: &str, request: &PageRequest<'_>) -> Self {
-        let is_against = |it: &PatentLine| it.after_approval || it.option.is_some_and(|option| option.0 == 3);
+        let is_against = |it: &PatentLine| it.option.is_some_and(|option| option.0 == 3);
         Self::of(patents, is_against, |patent| {
             let declared = match patent.option.map(|option| option.0) {
                 None => "a third party has disclosed them, which says nothing of licences",

@@ -526,11 +526,11 @@ async fn a_deliverable_names_its_challenges_and_how_each_ended() {
 
 #[tokio::test]
 async fn of_many_patents_those_without_licences_and_the_latest_are_shown() {
-    let disclosure = "ipr.disclose tsb received=2018-02-02T12:00:00Z";
+    let disclosure = "ipr.disclose tsb received=2018-03-09T12:00:00Z";
     let case = Case::after(&format!(
-        "use determinations
-        2018-02-03 {disclosure} licence.option=3 patents=patents:EP1234567B1
-        41 times 2018-02-04 {disclosure} form=doc:%"
+        "use challenges
+        2018-03-10 {disclosure} licence.option=3 patents=patents:EP1234567B1
+        41 times 2018-03-11 {disclosure} form=doc:%"
     ));
     let words = ["Patents DLT-IPR-001", "(option 3)", "not 003 Since", "DLT-IPR-004", "DLT-IPR-042", "There are more"];
     says(&case, "/deliverables/D1.1", &words).await;
