@@ -203,6 +203,11 @@ async fn a_long_provenance_goes_on_from_page_to_page() {
     let router = open(&case.node);
     // Its text, the call, the objection, and the answers.
     assert_eq!(below(&parts(&router, "/deliverables/D1.1/provenance").await, "/records/").len(), 253);
+    // Each answer leads to the objection, which only the first page has.
+    for (query, lines) in [("", 119), ("?cursor=120", 0)] {
+        let page = get(&router, &format!("/deliverables/D1.1/provenance{query}")).await.body;
+        assert_eq!(page.matches("<path class=\"line\"").count(), lines, "{query}");
+    }
     for cursor in ["253", "x"] {
         assert_eq!(get(&router, &format!("/deliverables/D1.1/provenance?cursor={cursor}")).await.status, 400);
     }
