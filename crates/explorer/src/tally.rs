@@ -76,14 +76,15 @@ impl Tally {
 
     /// Counts the records at these places; the time of the first.
     fn count(&mut self, view: &dyn View, places: Range<u64>) -> Result<Option<Time>, ViewError> {
-        let read = |entry: Vec<u8>| -> Option<(Line, Outcome)> {
-            serde_json::from_slice(line_of(&entry))
+        let read = |entry: &[u8]| -> Option<(Line, Outcome)> {
+            serde_json::from_slice(line_of(entry))
                 .ok()
-                .zip(serde_json::from_slice(RecordEntry::split(&entry)?.outcome).ok())
+                .zip(serde_json::from_slice(RecordEntry::split(entry)?.outcome).ok())
         };
-        let mut first = None;
-        for index in view.records(places.start, places.count())? {
-            let (line, outcome) = view.entry(index)?.and_then(read).ok_or(ViewError::Unreadable)?;
+        let (indexes, mut records, mut first) = (view.records(places.start, places.count())?, Vec::new(), None);
+        view.visit_entries(&indexes, &mut |index, entry| records.push((index, read(entry))))?;
+        for (index, record) in records {
+            let (line, outcome) = record.ok_or(ViewError::Unreadable)?;
             first = first.or(Some(outcome.time));
             for finding in outcome.findings {
                 let outcomes = self.rules.entry((line.group.clone(), finding.rule)).or_default();

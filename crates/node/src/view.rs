@@ -236,6 +236,10 @@ impl View for NodeView {
         self.read(|view| view.entry(index))
     }
 
+    fn visit_entries(&self, indexes: &[u64], visit: &mut dyn FnMut(u64, &[u8])) -> Result<(), ViewError> {
+        self.read(|view| view.visit_some(indexes, visit))
+    }
+
     fn records(&self, from: u64, limit: usize) -> Result<Vec<u64>, ViewError> {
         self.read(|view| view.records(from, limit))
     }

@@ -72,7 +72,7 @@ pub const CURSOR_BYTES_MAX: usize = 512;
 pub const PROVENANCE_MAX: usize = 1_000;
 
 /// The most entries that are looked through for them, which needs no parsing: five calls of 10,000 positions each.
-pub const PASSED_MAX: u64 = 50_000;
+pub const PASSED_MAX: usize = 50_000;
 
 /// How many reads of the ledger run at once. More threads than this would only
 /// wait for the same disk, and take it from the replica.

@@ -445,6 +445,14 @@ pub trait View: Send + Sync + 'static {
     /// An entry of the log, byte for byte.
     fn entry(&self, index: u64) -> Result<Option<Vec<u8>>, ViewError>;
 
+    /// Shows `visit` the entries at `indexes`, which rise and are within the log. Thousands come sooner so than one by one.
+    fn visit_entries(&self, indexes: &[u64], visit: &mut dyn FnMut(u64, &[u8])) -> Result<(), ViewError> {
+        for index in indexes {
+            visit(*index, &self.entry(*index)?.ok_or(ViewError::Unreadable)?);
+        }
+        Ok(())
+    }
+
     /// The records from the `from`-th on (counted from zero), in order, at most
     /// `limit`: their indexes in the log.
     fn records(&self, from: u64, limit: usize) -> Result<Vec<u64>, ViewError>;

@@ -21,6 +21,9 @@ use crate::{
 /// The bits of an index that tell its place in a pack.
 const PLACE: u64 = 0xf;
 
+/// Entries that lie no further apart are neighbours: a block of a file holds some four packs, and is read whole.
+const NEAR: u64 = 64;
+
 /// What puts `entries` at the indexes from `first` on.
 pub(crate) fn append(first: u64, entries: &[Vec<u8>]) -> Vec<Change<'_>> {
     let (mut changes, mut rest, mut index) = (Vec::new(), entries, first);
@@ -105,6 +108,27 @@ pub(crate) fn walk(
             }
         }
         next = last.saturating_add(1);
+    }
+    Ok(())
+}
+
+/// Shows `visit` the entries at `indexes`, which rise.
+///
+/// Neighbours are walked, since RocksDB then reads ahead; asked for one by one, each block would wait for the disk.
+pub(crate) fn pick(reader: &Reader<'_>, indexes: &[u64], visit: &mut dyn FnMut(u64, &[u8])) -> Result<(), Error> {
+    for near in indexes.chunk_by(|one, next| one < next && next.abs_diff(*one) <= NEAR) {
+        match near {
+            [first, .., last] if NEAR < last.abs_diff(*first) => {
+                let mut wanted = near.iter().peekable();
+                walk(reader, *first..last.saturating_add(1), |index, entry| {
+                    if wanted.next_if_eq(&&index).is_some() {
+                        visit(index, entry);
+                    }
+                    Ok(true)
+                })?;
+            }
+            few => few.iter().try_for_each(|index| need(reader, *index).map(|entry| visit(*index, &entry)))?,
+        }
     }
     Ok(())
 }

@@ -128,6 +128,12 @@ impl<'a> View<'a> {
         packs::walk(&self.reader, range, |index, entry| visit(index, entry).map(|()| true))
     }
 
+    /// The same for the entries at `indexes`, which rise; all must be there.
+    pub fn visit_some(&self, indexes: &[u64], visit: &mut dyn FnMut(u64, &[u8])) -> Result<(), Error> {
+        indexes.last().map_or(Ok(()), |last| self.check_size(last.saturating_add(1)))?;
+        packs::pick(&self.reader, indexes, visit)
+    }
+
     /// The records' indexes in the log, from the `from`-th record on (counted from zero), at most `limit`.
     ///
     /// Headers tell how many records there were by then, so that no column lists

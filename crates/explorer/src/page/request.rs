@@ -278,22 +278,25 @@ impl<'a> PageRequest<'a> {
         let (view, mut found) = (self.reader.view(), Vec::new());
         let count = view.head().map(|head| head.height.records_in(head.log.size))?;
         let end = end.unwrap_or(count).min(count);
-        let mut next = end.saturating_sub(limits::SCANNED_MAX);
-        let places = next..end;
-        let indexes: Vec<_> = places.clone().zip(view.records(next, places.count())?).collect();
-        for (place, index) in indexes.into_iter().rev() {
-            if view.entry(index)?.is_some_and(|entry| String::from_utf8_lossy(&entry).contains(words)) {
-                // What nodes attest by themselves is nobody's work.
-                let is_work =
-                    |it: &Record| RecordType::parse(&it.line.record_type).is_some_and(|it| !it.about().is_attestation);
-                found.extend(self.record_at(index)?.filter(is_work));
-            }
-            if limits::FOUND_MAX <= found.len() {
-                next = place;
-                break;
+        let first = end.saturating_sub(limits::SCANNED_MAX);
+        let indexes = view.records(first, (first..end).count())?;
+        // What nodes attest by themselves is nobody's work.
+        let is_work =
+            |it: &Record| RecordType::parse(&it.line.record_type).is_some_and(|it| !it.about().is_attestation);
+        let mut places = (first..end).rev();
+        for part in indexes.rchunks(limits::PART) {
+            let mut holds = Vec::new();
+            view.visit_entries(part, &mut |_, entry| {
+                holds.push(str::from_utf8(entry).is_ok_and(|it| it.contains(words)))
+            })?;
+            for ((index, _), place) in part.iter().zip(holds).rev().zip(&mut places).filter(|((_, holds), _)| *holds) {
+                found.extend(self.record_at(*index)?.filter(is_work));
+                if limits::FOUND_MAX <= found.len() {
+                    return Ok((found, Some(place).filter(|next| 0 < *next)));
+                }
             }
         }
-        Ok((found, Some(next).filter(|next| 0 < *next)))
+        Ok((found, Some(first).filter(|next| 0 < *next)))
     }
 
     /// A record; none if the ledger has no such record.

@@ -185,6 +185,10 @@ impl View for HistoricalView {
         if index < self.head.log.size { self.present.entry(index) } else { Ok(None) }
     }
 
+    fn visit_entries(&self, indexes: &[u64], visit: &mut dyn FnMut(u64, &[u8])) -> Result<(), ViewError> {
+        self.present.visit_entries(indexes, visit)
+    }
+
     fn records(&self, from: u64, limit: usize) -> Result<Vec<u64>, ViewError> {
         let mut records = self.present.records(from, limit)?;
         records.retain(|index| *index < self.head.log.size);

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use plenary_core::Block;
-use plenary_procedure::execute::Delta;
+use plenary_procedure::execute::{Base as _, Delta};
 use plenary_store::{Column, EarlierLedger, Error, Fault, Store};
 use tempfile::tempdir;
 
@@ -92,4 +92,24 @@ fn the_packs_of_layout_6_are_read() {
         assert!(earlier.has(&store.head()).unwrap());
     }
     assert_eq!(earlier.block_after(&store.view().unwrap()).unwrap(), None);
+}
+
+#[test]
+fn chosen_entries_are_shown_whether_they_lie_together_or_apart() {
+    let directory = tempdir().unwrap();
+    let store = found(&directory.path().join("ledger"));
+    for records in [150, 1, 150] {
+        commit(&store, &vec![[MEETING].as_slice(); records]);
+    }
+    let view = store.view().unwrap();
+    let (size, shown) = (view.head().log.size, |indexes: &[u64]| {
+        let mut shown = Vec::new();
+        view.visit_some(indexes, &mut |index, entry| shown.push((index, entry.to_vec()))).map(|()| shown)
+    });
+    let mixed = [0, 1].into_iter().chain((100..200).step_by(3)).chain([size - 1]);
+    for indexes in [Vec::new(), vec![20], (0..size).collect(), (5..size).step_by(64).collect(), mixed.collect()] {
+        let entries = Vec::from_iter(indexes.iter().map(|index| (*index, view.entry(*index).unwrap().unwrap())));
+        assert!(shown(&indexes) == Ok(entries), "{indexes:?}");
+    }
+    assert_eq!(shown(&[1, size]), Err(Error::Beyond { size: size + 1, stored: size }));
 }

@@ -2,12 +2,7 @@
 
 use plenary_core::Subject;
 
-use crate::{
-    fault::Fault,
-    limits,
-    methods::ledger::record::{entry_at, is_position},
-    view::View,
-};
+use crate::{fault::Fault, limits, methods::ledger::record::is_position, view::View};
 
 /// As many of them as are read at once.
 pub struct Acts {
@@ -20,21 +15,18 @@ pub struct Acts {
 impl Acts {
     /// Those from the place `from` in a deliverable's chain on.
     pub fn read(view: &dyn View, subject: &Subject, from: u64) -> Result<Self, Fault> {
-        let (mut indexes, mut place) = (Vec::new(), from);
-        loop {
-            let links = view.chain(subject, place, limits::PAGE_MAX)?;
-            if links.is_empty() {
-                return Ok(Self { indexes, next: None });
-            }
-            for index in links {
-                let is_act = !is_position(&entry_at(view, index)?);
-                let is_full = is_act && indexes.len() == limits::PROVENANCE_MAX;
-                if is_full || place.saturating_sub(from) == limits::PASSED_MAX {
-                    return Ok(Self { indexes, next: Some(place) });
-                }
-                indexes.extend(is_act.then_some(index));
-                place = place.saturating_add(1);
-            }
+        let (mut links, mut indexes) = (Vec::new(), Vec::new());
+        let place = |passed: usize| from.saturating_add(u64::try_from(passed).unwrap_or(u64::MAX));
+        while links.len() <= limits::PASSED_MAX
+            && let more @ [_, ..] = view.chain(subject, place(links.len()), limits::PAGE_MAX)?.as_slice()
+        {
+            links.extend_from_slice(more);
         }
+        let passed = links.get(..limits::PASSED_MAX).unwrap_or(&links);
+        view.visit_entries(passed, &mut |index, entry| indexes.extend((!is_position(entry)).then_some(index)))?;
+        let first_left = indexes.get(limits::PROVENANCE_MAX);
+        let read = first_left.map_or(passed.len(), |left| passed.partition_point(|index| index < left));
+        indexes.truncate(limits::PROVENANCE_MAX);
+        Ok(Self { indexes, next: (read < links.len()).then(|| place(read)) })
     }
 }
