@@ -1,10 +1,11 @@
 //! The deliverables as a board, by step.
 
 use askama::Template;
-use plenary_rpc::answer::{Deliverable, ObjectionLine};
+use plenary_rpc::answer::{Deliverable, ObjectionLine, Page};
 
 use crate::{
     deliverables::lifecycle::STEPS,
+    limits,
     page::{Layout, PageError, PageRequest, filters},
 };
 
@@ -27,7 +28,9 @@ struct Deliverables {
     layout: Layout,
     columns: Vec<Column>,
     ended: Vec<Deliverable>,
-    is_truncated: bool,
+    /// Whether the group has others beside these.
+    is_part: bool,
+    next: Option<String>,
 }
 
 /// A step on the way of a deliverable, with those that stand there.
@@ -38,8 +41,10 @@ struct Column {
 
 /// The board.
 pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
-    let all = request.all::<Deliverable>()?;
-    let mut rest = all.items;
+    let mut asked = request.of_group();
+    asked.insert("limit".to_owned(), limits::BOARD_SHOWN.into());
+    let Page { items: mut rest, next_cursor: next, .. } = request.part("deliverable_list", asked)?;
+    let is_part = next.is_some() || request.address.parameters.cursor.is_some();
     let mut columns = Vec::new();
     for (title, standings) in STEPS {
         let (here, others) =
@@ -47,8 +52,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
         rest = others;
         columns.push(Column { title, deliverables: here });
     }
-    Ok(Deliverables { layout: request.layout("Deliverables"), columns, ended: rest, is_truncated: all.is_truncated }
-        .render()?)
+    Ok(Deliverables { layout: request.layout("Deliverables"), columns, ended: rest, is_part, next }.render()?)
 }
 
 /// What nobody may overlook, in words: objections and challenges that are open, and for ever what was overruled.

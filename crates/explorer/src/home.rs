@@ -6,7 +6,7 @@ use plenary_rpc::answer::{Group, Page, Record, RecordLine};
 use crate::{
     home::{calendar::UpcomingDate, pending::Pending, work::Work},
     limits,
-    page::{Crowd, Layout, PageError, PageRequest, RecordRow, filters, format, request::params},
+    page::{Crowd, Layout, PageError, PageRequest, Portion, RecordRow, filters, format, request::params},
 };
 
 pub(crate) mod calendar;
@@ -20,7 +20,7 @@ struct Home {
     group: Group,
     summary: String,
     figures: Vec<Figure>,
-    pending: Vec<Pending>,
+    pending: Portion<Pending>,
     dates: Vec<UpcomingDate>,
     latest: Vec<RecordRow>,
     is_truncated: bool,
@@ -75,7 +75,7 @@ pub(crate) fn page(request: &PageRequest<'_>) -> Result<String, PageError> {
                 page,
             })
             .into(),
-        pending: pending::all(request, &work, request.node.head.time),
+        pending: Portion::of(pending::all(request, &work, request.node.head.time), limits::ROWS_SHOWN, request)?,
         dates,
         latest,
         is_truncated: work.is_truncated,

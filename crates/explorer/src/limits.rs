@@ -41,14 +41,23 @@ pub(crate) const CONTRIBUTIONS_SHOWN: usize = 100;
 /// The documents, the decisions or the actions that a meeting's page shows beside those; a link leads to all.
 pub(crate) const RESULTS_SHOWN: usize = 30;
 
-/// The meetings, the documents of an agenda or the steps of a provenance, each of up to a kilobyte, on one page.
+/// The meetings, the tasks, the documents of an agenda or the steps of a provenance, each of up to a kilobyte, on one page.
 pub(crate) const ROWS_SHOWN: usize = 120;
 
 /// The people that one list shows, so that its page stays below 150 kB where each has an organisation of their own.
 pub(crate) const PEOPLE_SHOWN: usize = 160;
 
-/// The patents, the interests or the challenges that the page of a text shows, so that all three fit beside those people.
+/// The positions that the page of a text shows: those of so many people, and some further ones that are against it.
+pub(crate) const POSITIONS_SHOWN: usize = PEOPLE_SHOWN + FOUND_MAX;
+
+/// The objections, the obstacles, the patents, the interests or the challenges that it shows beside them.
 pub(crate) const CAVEATS_SHOWN: usize = 40;
+
+/// The lines that its versions take: forty versions of one file, or one of the largest.
+pub(crate) const VERSION_LINES: usize = 80;
+
+/// The deliverables on one board, each of up to half a kilobyte.
+pub(crate) const BOARD_SHOWN: usize = 200;
 
 /// The rows of a list that is printed, each with up to three fields out of the vault; a saved one has all.
 pub(crate) const PRINTED_MAX: usize = 400;

@@ -33,6 +33,6 @@ pub(crate) use self::{
     record_row::RecordRow,
     request::{Names, PageRequest},
     story::Story,
-    version::Version,
+    version::{Version, Versions},
     visitor::{Visitor, Workplace},
 };

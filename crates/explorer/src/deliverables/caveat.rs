@@ -1,13 +1,11 @@
 //! What whoever relies on a text should know of it: patents, declared interests, and challenges.
 
-use std::cmp::Reverse;
-
 use plenary_rpc::answer::{ChallengeLine, Disclosure, InterestLine, PatentLine};
 
 use crate::{
     deliverables::speaker::Speaker,
     limits,
-    page::{Link, PageRequest, format},
+    page::{Link, PageRequest, format, portion},
 };
 
 /// Those of one kind; of too many, those that speak against the text, and then the latest.
@@ -95,10 +93,7 @@ impl Caveats {
     }
 
     fn of<T>(all: &[T], is_against: impl Fn(&T) -> bool, describe: impl Fn(&T) -> Caveat) -> Self {
-        let mut shown = Vec::from_iter(all.iter().enumerate());
-        shown.sort_by_key(|(place, it)| Reverse((is_against(it), *place)));
-        shown.truncate(limits::CAVEATS_SHOWN);
-        shown.sort_by_key(|(place, _)| *place);
-        Self { is_truncated: shown.len() < all.len(), items: shown.into_iter().map(|(_, it)| describe(it)).collect() }
+        let shown = portion::foremost(all, limits::CAVEATS_SHOWN, is_against);
+        Self { is_truncated: shown.len() < all.len(), items: shown.into_iter().map(describe).collect() }
     }
 }

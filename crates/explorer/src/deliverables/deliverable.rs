@@ -2,7 +2,7 @@
 
 use askama::Template;
 use plenary_rpc::{
-    answer::{Deliverable, Page, Record, RecordLine},
+    answer::{Deliverable, Obstacle, Page, Record, RecordLine},
     json::Time,
 };
 
@@ -16,7 +16,8 @@ use crate::{
         position::Positions,
         speaker::Speaker,
     },
-    page::{Layout, PageError, PageRequest, RecordRow, Version, filters, format},
+    limits,
+    page::{Layout, PageError, PageRequest, RecordRow, Version, Versions, filters, format, portion},
 };
 
 #[derive(Template)]
@@ -28,12 +29,13 @@ struct DeliverablePage {
     summary: String,
     editors: Vec<Speaker>,
     steps: Vec<Step>,
+    obstacles: Vec<Obstacle>,
     positions: Option<Positions>,
     objections: Vec<Objection>,
     challenges: Caveats,
     patents: Caveats,
     interests: Caveats,
-    versions: Vec<Version>,
+    versions: Versions,
     timeline: Vec<RecordRow>,
     next: Option<String>,
     is_truncated: bool,
@@ -57,7 +59,7 @@ struct State {
 pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageError> {
     let lifecycle = Lifecycle::read(request, id)?;
     let timeline: Page<RecordLine> = request.part("deliverable_getTimeline", request.of_id(id))?;
-    let objections = objection::all(&lifecycle, request)?;
+    let objections = objection::told(&lifecycle, request)?;
     let call = lifecycle.deliverable.call.as_ref();
     let positions = call.map(|call| Positions::read(request, &lifecycle, call)).transpose()?;
     let page = DeliverablePage {
@@ -67,17 +69,26 @@ pub(crate) fn page(request: &PageRequest<'_>, id: &str) -> Result<String, PageEr
         editors: editors(request, id)?,
         steps: lifecycle.steps(),
         is_truncated: lifecycle.is_truncated,
+        obstacles: obstacles(&lifecycle.deliverable.in_the_way),
         positions,
         objections,
         challenges: Caveats::of_challenges(&lifecycle.deliverable.challenges, request),
         patents: Caveats::of_patents(&lifecycle.deliverable.patents, "version", request),
         interests: Caveats::of_interests(&lifecycle.deliverable.interests, request),
-        versions: published(&lifecycle, request)?.into_iter().chain(lifecycle.versions(request)?).collect(),
+        versions: Versions::latest(
+            published(&lifecycle, request)?.into_iter().chain(lifecycle.versions(request)?).collect(),
+        ),
         timeline: request.rows(timeline.items),
         next: timeline.next_cursor,
         deliverable: lifecycle.deliverable,
     };
     Ok(page.render()?)
+}
+
+/// Each open objection is one, so there may be too many; no rule goes unnamed for that.
+fn obstacles(all: &[Obstacle]) -> Vec<Obstacle> {
+    let is_first_of_rule = |it: &Obstacle| all.iter().find(|first| first.rule == it.rule) == Some(it);
+    portion::foremost(all, limits::CAVEATS_SHOWN, is_first_of_rule).into_iter().cloned().collect()
 }
 
 /// The files in which the text that is agreed now was last published.

@@ -9,7 +9,7 @@ use plenary_procedure::{
 use plenary_rpc::answer::{CallLine, ChallengeLine, Deliverable, ObjectionLine};
 
 use crate::{
-    deliverables::objection::is_open,
+    deliverables::objection::{self, is_open, is_upheld},
     page::{
         Link, PageRequest,
         offer::{self, is_sitting, when},
@@ -33,7 +33,7 @@ pub(crate) fn all(request: &PageRequest<'_>, it: &Deliverable) -> Vec<Link> {
     links.extend(of_parent(request, it));
     links.extend(answers(request, it));
     links.extend(it.call.iter().flat_map(|call| of_call(request, it, call)));
-    links.extend(it.objections.iter().flat_map(|objection| of_objection(request, it, objection)));
+    links.extend(objection::shown(it, request).into_iter().flat_map(|objection| of_objection(request, it, objection)));
     links.extend(it.challenges.iter().flat_map(|challenge| of_challenge(request, challenge)));
     links
 }
@@ -122,10 +122,6 @@ fn of_call(request: &PageRequest<'_>, it: &Deliverable, call: &CallLine) -> Vec<
 
 fn is_running(request: &PageRequest<'_>, it: &Deliverable, call: &CallLine) -> bool {
     call.standing == "open" && request.now() <= call.closes.0 && !it.has_outdated_call()
-}
-
-fn is_upheld(it: &ObjectionLine) -> bool {
-    it.disposition.as_deref() == Some("upheld")
 }
 
 /// The way to challenge its determination, or to appeal against the meeting's answer: once each, and in time (R107).

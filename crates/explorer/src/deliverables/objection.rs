@@ -1,14 +1,15 @@
 //! An objection: its author, its subject, and its outcome.
 
 use plenary_core::Moment;
-use plenary_rpc::answer::{ObjectionLine, Record};
+use plenary_rpc::answer::{Deliverable, ObjectionLine, Record};
 
 use crate::{
     deliverables::{
         lifecycle::{Event, Lifecycle, text},
         speaker::Speaker,
     },
-    page::{PageError, PageRequest, format},
+    limits,
+    page::{PageError, PageRequest, format, portion},
 };
 
 /// An objection.
@@ -34,6 +35,11 @@ pub(crate) struct Objection {
 /// Whether an objection waits for its end.
 pub(crate) fn is_open(objection: &ObjectionLine) -> bool {
     objection.standing == "raised"
+}
+
+/// Whether it was found to stand against the text.
+pub(crate) fn is_upheld(objection: &ObjectionLine) -> bool {
+    objection.disposition.as_deref() == Some("upheld")
 }
 
 /// Whether the text went on although the objector had not given up: the opposite of a text without opposition.
@@ -71,9 +77,18 @@ pub(crate) fn answered(answers: u64) -> String {
     }
 }
 
-/// Every objection ever raised against a deliverable, the oldest first.
-pub(crate) fn all(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Vec<Objection>, PageError> {
-    lifecycle.deliverable.objections.iter().map(|line| read(line, lifecycle, request)).collect()
+/// Those that a deliverable's page shows, the oldest first. Of too many, it has the ones that stand against the text,
+/// the visitor's before others, and then the overruled ones.
+pub(crate) fn shown<'a>(deliverable: &'a Deliverable, request: &PageRequest<'_>) -> Vec<&'a ObjectionLine> {
+    portion::foremost(&deliverable.objections, limits::CAVEATS_SHOWN, |it| {
+        let stands = is_open(it) || (is_upheld(it) && it.standing != "withdrawn");
+        (stands, stands && request.offices.speaks_for(&it.by), is_overruled(it))
+    })
+}
+
+/// The same with all that is said of each.
+pub(crate) fn told(lifecycle: &Lifecycle, request: &PageRequest<'_>) -> Result<Vec<Objection>, PageError> {
+    shown(&lifecycle.deliverable, request).into_iter().map(|line| read(line, lifecycle, request)).collect()
 }
 
 /// Who has raised it, with their organisation of that time.

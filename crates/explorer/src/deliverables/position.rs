@@ -92,7 +92,9 @@ impl Positions {
         };
         let mut items: Vec<Position> = positions.into_values().collect();
         items.sort_by(|one, other| (one.rank, &one.speaker.who).cmp(&(other.rank, &other.speaker.who)));
-        Ok(Self { items, silent, is_truncated: stated.is_truncated })
+        let is_truncated = stated.is_truncated || limits::POSITIONS_SHOWN < items.len();
+        items.truncate(limits::POSITIONS_SHOWN);
+        Ok(Self { items, silent, is_truncated })
     }
 }
 

@@ -21,7 +21,8 @@ use crate::{
     deliverables::{next, objection},
     desk::{invitations, review},
     home::{pending, work::Work},
-    page::{Layout, Link, PageError, PageRequest, Visitor, filters, format, link, offer, wording},
+    limits,
+    page::{Layout, Link, PageError, PageRequest, Portion, Visitor, filters, format, link, offer, wording},
 };
 
 #[derive(Template)]
@@ -30,8 +31,12 @@ struct OwnPage {
     layout: Layout,
     lead: String,
     member: String,
-    lists: Vec<(&'static str, Vec<Task>)>,
+    lists: Lists,
+    next: Option<String>,
 }
+
+/// Tasks under their headings.
+type Lists = Vec<(&'static str, Vec<Task>)>;
 
 struct Task {
     what: Link,
@@ -196,14 +201,31 @@ impl<'a> Tasks<'a> {
     }
 }
 
-fn render(
-    layout: Layout,
-    visitor: &Visitor,
-    lead: &str,
-    lists: Vec<(&'static str, Vec<Task>)>,
-) -> Result<String, PageError> {
-    Ok(OwnPage { layout: layout.personal(), lead: lead.to_owned(), member: visitor.member().to_string(), lists }
-        .render()?)
+impl OwnPage {
+    fn new(layout: Layout, visitor: &Visitor, lead: &str, lists: Lists) -> Self {
+        Self {
+            layout: layout.personal(),
+            lead: lead.to_owned(),
+            member: visitor.member().to_string(),
+            lists,
+            next: None,
+        }
+    }
+
+    /// The part of its lists that the address asks for. On the first, the first list stands even if it is empty.
+    fn portion(self, request: &PageRequest<'_>) -> Result<Self, PageError> {
+        let mut lists: Lists = self.lists.first().map(|(heading, _)| (*heading, Vec::new())).into_iter().collect();
+        let all = self.lists.into_iter().flat_map(|(heading, tasks)| tasks.into_iter().map(move |it| (heading, it)));
+        let Portion { first, items, next } = Portion::of(all.collect(), limits::ROWS_SHOWN, request)?;
+        lists.retain(|_| first == 0);
+        for (heading, task) in items {
+            match lists.last_mut() {
+                Some((last, tasks)) if *last == heading => tasks.push(task),
+                _ => lists.push((heading, vec![task])),
+            }
+        }
+        Ok(Self { lists, next, ..self })
+    }
 }
 
 /// What waits for the visitor, the nearest deadline first, and what they wait for.
@@ -267,7 +289,7 @@ pub(super) fn page(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
     ];
     let lead =
         format!("You are signed in as {who}{}.{second}", if has_left { ", and have left the group" } else { "" });
-    render(request.layout("My work").offering(more), visitor, &lead, lists)
+    Ok(OwnPage::new(request.layout("My work").offering(more), visitor, &lead, lists).portion(request)?.render()?)
 }
 
 /// The first of those lists for programs. It is anybody's to ask for, since it follows from the ledger alone.
@@ -301,12 +323,8 @@ pub(super) fn keys(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
         let acts = offer::when(request, &query, &[(true, Act::KEY_REVOKE)]);
         Task { detail: key.fingerprint(), ..Task::new(Link { label: label.into(), path: own.clone() }, summary, acts) }
     });
-    render(
-        request.layout("Keys"),
-        visitor,
-        "Have two, on different devices, so that losing one does not lock you out.",
-        vec![("In force", keys.collect())],
-    )
+    let lead = "Have two, on different devices, so that losing one does not lock you out.";
+    Ok(OwnPage::new(request.layout("Keys"), visitor, lead, vec![("In force", keys.collect())]).render()?)
 }
 
 /// Every type of record.
@@ -323,5 +341,5 @@ pub(super) fn acts(request: &PageRequest<'_>, visitor: &Visitor) -> Result<Strin
         ("In these pages", here),
         ("On the command line", Act::all().filter(|act| wording::needs_command(*act)).map(task).collect()),
     ];
-    render(request.layout("All acts"), visitor, "What you may sign in this group.", lists)
+    Ok(OwnPage::new(request.layout("All acts"), visitor, "What you may sign in this group.", lists).render()?)
 }

@@ -186,7 +186,7 @@ impl Layout {
     pub(crate) fn json(&self) -> Option<String> {
         let name = if self.name.is_empty() { "index" } else { &self.name };
         // These go on by a cursor that their methods do not know.
-        let is_list = !name.contains('/') && !["group", "meetings", "network"].contains(&name);
+        let is_list = !name.contains('/') && !["group", "index", "meetings", "network"].contains(&name);
         let query = if is_list { self.query.clone() } else { self.query.going_on(None) };
         (!self.is_search && name != "search" && !self.is_personal)
             .then(|| query.at(self.paths.page(&format!("{name}.json"))))
@@ -230,7 +230,7 @@ mod tests {
     #[test]
     fn programs_get_a_cursor_only_where_their_method_takes_it() {
         for (page, query) in
-            [("papers", "?cursor=1"), ("group", ""), ("meetings", ""), ("network", ""), ("papers/1", "")]
+            [("papers", "?cursor=1"), ("group", ""), ("meetings", ""), ("network", ""), ("index", ""), ("papers/1", "")]
         {
             let address = Address::read(&format!("/{page}?cursor=1").parse().unwrap());
             assert_eq!(Layout::bare(address.as_ref(), "").json(), Some(format!("/{page}.json{query}")));

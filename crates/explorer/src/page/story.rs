@@ -3,13 +3,13 @@
 use plenary_procedure::record::RecordType;
 use plenary_rpc::answer::{Page, RecordLine, Sequel};
 
-use crate::page::{Finding, PageError, PageRequest, RecordRow, Version, request::params};
+use crate::page::{Finding, PageError, PageRequest, RecordRow, Version, Versions, request::params};
 
 pub(crate) struct Story {
     /// What the rules found in its submission, and what later records say of that.
     pub(crate) findings: Vec<Finding>,
     pub(crate) sequel: Sequel,
-    pub(crate) versions: Vec<Version>,
+    pub(crate) versions: Versions,
     /// The part of its records that the address asks for, and where they go on.
     pub(crate) timeline: Vec<RecordRow>,
     pub(crate) next: Option<String>,
@@ -29,7 +29,7 @@ impl Story {
         Ok(Self {
             sequel: submission.as_ref().map(|line| request.sequel(line)).transpose()?.unwrap_or_default(),
             findings: submission.map_or_default(|line| line.findings.into_iter().map(Finding::from).collect()),
-            versions,
+            versions: Versions::latest(versions),
             timeline: request.rows(timeline.items),
             next: timeline.next_cursor,
         })

@@ -13,7 +13,13 @@ use plenary_rpc::{
 };
 use serde_json::Value;
 
-use crate::page::{File, Link, PageError, PageRequest, link};
+use crate::{
+    limits,
+    page::{File, Link, PageError, PageRequest, link},
+};
+
+/// How many numbers of contributions stand in a line.
+const TAKEN_IN_A_LINE: usize = 8;
 
 /// A version.
 pub(crate) struct Version {
@@ -82,6 +88,27 @@ impl Version {
     /// The name of its receipt, below the pages of records.
     pub(crate) fn receipt(&self) -> String {
         format!("{}/receipt.tar", self.record)
+    }
+}
+
+/// The latest versions of a text, as many as its page has room for.
+pub(crate) struct Versions {
+    pub(crate) items: Vec<Version>,
+    /// How many earlier ones there are.
+    pub(crate) earlier: usize,
+}
+
+impl Versions {
+    /// Out of all, the newest first. Two always stay: a publication or a redaction stands before its text.
+    pub(crate) fn latest(mut items: Vec<Version>) -> Self {
+        let lines =
+            |it: &Version| it.taken.len().div_ceil(TAKEN_IN_A_LINE).saturating_add(it.files.len()).saturating_add(1);
+        let fitting =
+            items.iter().scan(limits::VERSION_LINES, |room, it| room.checked_sub(lines(it)).map(|left| *room = left));
+        let shown = fitting.count().max(2);
+        let earlier = items.len().saturating_sub(shown);
+        items.truncate(shown);
+        Self { items, earlier }
     }
 }
 

@@ -140,12 +140,22 @@ async fn what_one_look_cannot_count_the_next_one_does() {
 
 /// A page and those to which it goes on, none of which is large.
 async fn parts(router: &Router, first: &str) -> Vec<Markup> {
+    let page = async |path: &str| {
+        let page = get(router, path).await;
+        assert_eq!(page.status, 200, "{path}");
+        page.body
+    };
+    parts_by(page, first).await
+}
+
+/// The same of pages that come in another way.
+async fn parts_by(page: impl AsyncFn(&str) -> String, first: &str) -> Vec<Markup> {
     let (mut next, mut parts) = (Some(first.to_owned()), Vec::new());
     while let Some(path) = next {
-        let page = get(router, &path).await;
-        assert!(page.status == 200 && page.bytes <= 150_000, "{path}: {}, {} bytes", page.status, page.bytes);
-        next = link(&page.body, "Go on");
-        parts.push(Markup::read(&page.body));
+        let page = page(&path).await;
+        assert!(page.len() <= 150_000, "{path}: {} bytes", page.len());
+        next = link(&page, "Go on");
+        parts.push(Markup::read(&page));
     }
     parts
 }
@@ -197,6 +207,18 @@ async fn of_a_story_that_is_too_long_the_end_is_read_too() {
 }
 
 #[tokio::test]
+async fn a_way_with_more_positions_than_are_passed_says_that_it_is_cut() {
+    // Its adoption, its text, the call and a position.
+    let case = Case::after("use determinations");
+    let position = any_record(case.node.id(), "position", ("secretariat", "tsb"), json!({}));
+    for (more, is_cut) in [(50_000 - 4, false), (1, true)] {
+        (0..more).for_each(|_| case.node.put(&["fg-dlt/deliverable/D1.1"], &position, Vec::new()));
+        let page = get(&open(&case.node), "/deliverables/D1.1/provenance").await.body;
+        assert_eq!((page.contains("Call D1.1-C1"), page.contains("not all of it")), (true, is_cut));
+    }
+}
+
+#[tokio::test]
 async fn a_long_provenance_goes_on_from_page_to_page() {
     let case = Case::after("use determinations\n2018-02-03 objection.raise carla");
     let case = case.then(&each_second(250, "2018-02-04", "objection.respond editor"));
@@ -208,9 +230,7 @@ async fn a_long_provenance_goes_on_from_page_to_page() {
         let page = get(&router, &format!("/deliverables/D1.1/provenance{query}")).await.body;
         assert_eq!(page.matches("<path class=\"line\"").count(), lines, "{query}");
     }
-    for cursor in ["253", "x"] {
-        assert_eq!(get(&router, &format!("/deliverables/D1.1/provenance?cursor={cursor}")).await.status, 400);
-    }
+    assert_eq!(get(&router, "/deliverables/D1.1/provenance?cursor=x").await.status, 400);
 }
 
 #[tokio::test]
@@ -285,4 +305,117 @@ async fn a_call_names_more_reservations_than_a_node_reads_at_once() {
     }
     let answer: Value = serde_json::from_str(&get(&open(&case.node), "/deliverables/D1.1.json").await.body).unwrap();
     assert_eq!(answer["call"]["reservations"].as_array().unwrap().len(), 1_201);
+}
+
+#[tokio::test]
+async fn a_text_with_hundreds_of_objections_has_a_small_page_that_hides_nothing_against_it() {
+    let raised = ["anna", "ben", "carla", "vice/participant", "editor/participant"]
+        .map(|by| format!("32 times 2018-02-04 objection.raise {by} clause=3.%"));
+    let case = Case::after(
+        "use calls\n2018-02-01 call.open chair\n2018-02-02 position swisscom value=reservation text=doc:why",
+    )
+    .then(&raised.join("\n"));
+    crowd(&case.node, 220);
+    for pid in (160..220).map(pid) {
+        case.node.plant(&format!("fg-dlt/call/D1.1-C1/reserved/{pid}"), "Reserved", json!({ "stands": true }));
+    }
+    let own = async |name| Member::sign_in(&case.node, name).unwrap().page("/deliverables/D1.1", None).await;
+    let (chair, anna) = (own("chair").await, own("anna").await);
+    assert!(chair.len().max(anna.len()) <= 150_000, "{} and {} bytes", chair.len(), anna.len());
+    assert!(anna.contains("/acts/objection.withdraw?objection=D1.1-OBJ-1\""));
+    assert_eq!(chair.matches("/acts/objection.dispose").count(), 40);
+    assert_eq!(
+        ["Object", "Reservation", "Support"].map(|it| chair.matches(&format!(">{it}</span>")).count()),
+        [5, 50, 155]
+    );
+    let text = Markup::read(&chair).text;
+    for words in ["160 objections open", "These are 40 of 160,", "These are 40 of 162;", "R36"] {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+    // Its text, the call, and the objections.
+    assert_eq!(below(&parts(&open(&case.node), "/deliverables/D1.1/provenance").await, "/records/").len(), 162);
+
+    let withdrawn = |(by, first): (&str, usize)| {
+        Vec::from_iter(
+            (first..first + 32).map(|it| format!("2018-02-06 objection.withdraw {by} objection=D1.1-OBJ-{it}")),
+        )
+    };
+    let case = case.then("2018-02-05 objection.dispose chair objection=D1.1-OBJ-2");
+    let case = case.then(
+        &[("ben", 33), ("carla", 65), ("vice/participant", 97), ("editor/participant", 129)]
+            .map(withdrawn)
+            .concat()
+            .join("\n"),
+    );
+    let page = get(&open(&case.node), "/deliverables/D1.1").await.body;
+    for (number, is_shown) in [(1, true), (2, true), (32, true), (33, false), (152, false), (153, true)] {
+        assert_eq!(page.contains(&format!("\"key\">D1.1-OBJ-{number}<")), is_shown, "{number}");
+    }
+}
+
+#[tokio::test]
+async fn of_hundreds_of_versions_the_latest_are_shown_and_all_are_reached() {
+    let rows =
+        |last: usize, row: &str| Vec::from_iter((2..=last).map(|it| row.replace('%', &it.to_string()))).join("\n");
+    let case = Case::after("use founding\n2017-06-07 meeting.announce tsb\n2017-09-01 contribution.submit anna")
+        .then(&rows(60, "2017-09-02 contribution.revise anna revision=% documents=docs:revision-%"))
+        .then("2017-10-17 workitem.adopt chair\n2018-01-10 baseline.publish editor")
+        .then(&rows(300, "2018-01-11 baseline.publish editor version=% documents=docs:text-%"));
+    let router = open(&case.node);
+    for (path, word, all, records) in
+        [("/deliverables/D1.1", "Version", 300, "/provenance"), ("/contributions/DLT-I-001", "Revision", 60, "")]
+    {
+        let page = get(&router, path).await;
+        assert!(page.bytes <= 150_000, "{path}: {}", page.bytes);
+        assert!(page.body.contains(&format!("Not shown: {} earlier", all - 40)), "{path}");
+        assert_eq!(
+            [0, 39, 40].map(|back| page.body.contains(&format!(">{word} {}<", all - back))),
+            [true, true, false]
+        );
+        let records = below(&parts(&router, &format!("{path}{records}")).await, "/records/");
+        assert_eq!(records.iter().filter(|link| !link.contains("/receipt")).count(), all);
+    }
+}
+
+#[tokio::test]
+async fn the_board_and_what_waits_go_on_from_page_to_page() {
+    let title = format!("title={}%", "Long-title".repeat(23));
+    let case = Case::after(&format!(
+        "use founding
+        2017-06-07 meeting.announce tsb
+        2017-10-17T07:30:00Z meeting.open chair
+        400 times 2017-10-18 action.open chair {title} role=secretariat
+        450 times 2017-12-01 workitem.adopt chair number=TR% {title} editors=list:"
+    ));
+    let (router, secretariat) = (open(&case.node), Member::sign_in(&case.node, "tsb").unwrap());
+    let board = parts(&router, "/deliverables").await;
+    assert_eq!(below(&board, "/deliverables/TR").len(), 450);
+    assert!(board.iter().all(|part| part.text.contains("None in this part")));
+    assert_eq!(below(&parts(&router, "/").await, "/actions/M1").len(), 400);
+    let own = parts_by(async |path: &str| secretariat.page(path, None).await, "/me").await;
+    assert_eq!(below(&own, "/actions/M1").len(), 400);
+    assert!(own.iter().all(|part| !part.text.contains("Nothing.")));
+    // Who follows a link from before most of them were closed still gets the last ones.
+    assert!(get(&router, "/?cursor=480").await.body.contains("M1-A400"));
+}
+
+#[tokio::test]
+async fn what_somebody_has_signed_is_found_once_among_thousands_of_records() {
+    let signed = async |case: &Case| {
+        let member = Member::sign_in(&case.node, "tsb").unwrap();
+        let pages = parts_by(async |path: &str| member.page(path, None).await, "/signed").await;
+        let each: usize = pages.chunks(1).map(|page| below(page, "/records/").len()).sum();
+        assert_eq!(each, below(&pages, "/records/").len());
+        each
+    };
+    let mut case =
+        Case::after("use founding\n2017-06-07 meeting.announce tsb\n2017-10-17T07:30:00Z meeting.open chair");
+    let before = signed(&case).await;
+    for round in 0..3 {
+        case = case.then(&format!(
+            "30 times 2017-10-18 document.submit tsb documents=docs:paper-{round}-%
+            700 times 2017-10-18 action.open chair title=Action-{round}-%"
+        ));
+    }
+    assert_eq!(signed(&case).await, before + 90);
 }
