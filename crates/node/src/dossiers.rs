@@ -23,6 +23,9 @@ use crate::shared::Shared;
 /// Links of a chain that are read at once.
 const LINKS_AT_ONCE: usize = 1_000;
 
+/// The longest chain that is read for a dossier: one entry for each kilobyte of its room. In the file each takes two.
+const LINKS_MAX: u64 = 1 << 16;
+
 /// A dossier and the block at whose end it was made.
 #[derive(Debug)]
 pub(crate) struct MadeDossier {
@@ -60,16 +63,17 @@ fn make_at(
         None => None,
     };
     let ledger = shared.store.ledger();
-    let gathered = match gather(ledger, subject, &StoredChains(view), limits::DOSSIER_BYTES_MAX) {
-        Ok(gathered) => gathered,
-        Err(GatherError::Unknown) => return Ok(None),
-        Err(GatherError::TooLarge(bytes)) => return Err(ViewError::TooLarge(bytes)),
-        Err(GatherError::Ledger(error)) => return Err(unreadable(error)),
-        Err(GatherError::Unsound(index)) => {
-            error!(%subject, index, "an entry cannot be judged as it was");
-            return Err(ViewError::Unreadable);
-        }
-    };
+    let gathered =
+        match gather(ledger, subject, &StoredChains { view, links_max: LINKS_MAX }, limits::DOSSIER_BYTES_MAX) {
+            Ok(gathered) => gathered,
+            Err(GatherError::Unknown) => return Ok(None),
+            Err(GatherError::TooLarge(bytes)) => return Err(ViewError::TooLarge(bytes)),
+            Err(GatherError::Ledger(error)) => return Err(error),
+            Err(GatherError::Unsound(index)) => {
+                error!(%subject, index, "an entry cannot be judged as it was");
+                return Err(ViewError::Unreadable);
+            }
+        };
     let about = About { ledger: ledger.id(), subject: subject.clone() };
     let mut dossier =
         gathered.into_dossier(about, view, checkpoint, older).map_err(|error: TreeError<StoreError>| {
@@ -96,23 +100,46 @@ fn unreadable(error: StoreError) -> ViewError {
 }
 
 /// The chains of the stored ledger.
-struct StoredChains<'a, 'v>(&'a View<'v>);
+struct StoredChains<'a, 'v> {
+    view: &'a View<'v>,
+    links_max: u64,
+}
 
 impl Chains for StoredChains<'_, '_> {
-    type Error = StoreError;
+    type Error = ViewError;
 
-    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, StoreError> {
+    fn chain(&self, subject: &Subject) -> Result<Vec<u64>, ViewError> {
+        // Anybody may ask for a dossier, and to find this out by reading would fill all its room first.
+        if self.view.slot(subject).map_err(unreadable)?.is_some_and(|slot| self.links_max < slot.chain.count) {
+            return Err(ViewError::TooLarge(limits::DOSSIER_BYTES_MAX));
+        }
         let mut indexes = Vec::new();
         let mut from = Some(0);
         while let Some(position) = from {
-            let page = self.0.chain(subject, position, LINKS_AT_ONCE)?;
+            let page = self.view.chain(subject, position, LINKS_AT_ONCE).map_err(unreadable)?;
             indexes.extend(page.items.iter().map(|link| link.index));
             from = page.next.map(|link| link.position);
         }
         Ok(indexes)
     }
 
-    fn entry(&self, index: u64) -> Result<Vec<u8>, StoreError> {
-        Ok(self.0.entry(index)?.unwrap_or_default())
+    fn entry(&self, index: u64) -> Result<Vec<u8>, ViewError> {
+        Ok(self.view.entry(index).map_err(unreadable)?.unwrap_or_default())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{node, register};
+
+    #[test]
+    fn a_chain_that_cannot_fit_is_refused_unread() {
+        let home = tempfile::tempdir().unwrap();
+        let node = node(home.path());
+        register(&node.shared.store, "first");
+        let (view, subject) = (node.shared.store.view().unwrap(), Subject::parse("organization/first").unwrap());
+        let chain = |links_max| StoredChains { view: &view, links_max }.chain(&subject);
+        assert_eq!([chain(1), chain(0)], [Ok(vec![2]), Err(ViewError::TooLarge(limits::DOSSIER_BYTES_MAX))]);
     }
 }
