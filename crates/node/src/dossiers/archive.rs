@@ -36,6 +36,9 @@ const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// Blocks that are read at once, and after which the height is kept.
 const BLOCKS_AT_ONCE: usize = 1_000;
 
+/// Entries after which it is kept although the blocks are fewer: a start reads all since then.
+const ENTRIES_UNKEPT_MAX: u64 = 50_000;
+
 /// What is said of a file that is not what its name says.
 const DAMAGED: &str = "it is damaged\n  do: delete it; plenary deliverable dossier makes one that is as good";
 
@@ -140,13 +143,15 @@ pub(crate) struct ApprovalArchiver {
     looked: Height,
     /// The same, as it was last written down.
     written: Height,
+    /// The size of the log from which on that is done again.
+    write_at: u64,
 }
 
 impl ApprovalArchiver {
     /// Goes on where the node stopped.
     pub(crate) fn new(shared: Arc<Shared>, archive: DossierArchive) -> Self {
         let looked = archive.looked();
-        Self { shared, archive, looked, written: looked }
+        Self { shared, archive, looked, written: looked, write_at: ENTRIES_UNKEPT_MAX }
     }
 
     /// Keeps dossiers until it is told to stop.
@@ -199,9 +204,11 @@ impl ApprovalArchiver {
         }
         self.looked = last;
         let since = last.as_u64().saturating_sub(self.written.as_u64());
-        if !due.is_empty() || usize::try_from(since).is_ok_and(|since| BLOCKS_AT_ONCE <= since) {
+        let size = self.shared.store.head().log.size;
+        let is_long_ago = usize::try_from(since).is_ok_and(|since| BLOCKS_AT_ONCE <= since) || self.write_at <= size;
+        if !due.is_empty() || is_long_ago {
             self.archive.write("looked", looked(last).as_bytes());
-            self.written = last;
+            (self.written, self.write_at) = (last, size.saturating_add(ENTRIES_UNKEPT_MAX));
         }
     }
 
@@ -216,11 +223,11 @@ impl ApprovalArchiver {
         for _ in 0..BLOCKS_AT_ONCE {
             let Some(header) = last.next().map(|next| view.header(next)).transpose()?.flatten() else { break };
             last = header.height;
-            let mut from = view.seal(header.log.size)?.map(|seal| seal.first);
-            while let Some(page) = from.map(|from| view.entries(from..header.log.size)).transpose()? {
-                approved.extend(page.entries.iter().filter_map(|entry| approval(entry)).map(|subject| (subject, last)));
-                from = page.next;
-            }
+            let Some(seal) = view.seal(header.log.size)? else { continue };
+            view.visit_entries(seal.first..header.log.size, |_, entry| {
+                approved.extend(approval(entry).map(|subject| (subject, last)));
+                Ok(())
+            })?;
         }
         Ok((approved, last))
     }
@@ -238,6 +245,22 @@ fn approval(entry: &[u8]) -> Option<Subject> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::testing::{node, register};
+
+    #[test]
+    fn how_far_it_was_looked_is_kept_after_many_entries_in_few_blocks() {
+        let home = tempfile::tempdir().unwrap();
+        let node = node(home.path());
+        // The ledger begins with two entries, and each block brings two.
+        let start = ApprovalArchiver::new(Arc::clone(&node.shared), node.dossiers.clone());
+        let mut archiver = ApprovalArchiver { write_at: 6, ..start };
+        let kept = ["first", "second", "third"].map(|id| {
+            register(&node.shared.store, id);
+            archiver.look();
+            node.dossiers.looked().as_u64()
+        });
+        assert_eq!(kept, [0, 2, 2]);
+    }
 
     #[test]
     fn the_last_dossier_of_a_deliverable_is_found() {
