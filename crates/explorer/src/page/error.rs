@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use plenary_core::ArchiveError;
 use plenary_input::error::InputError;
 use plenary_office::error::OfficeError;
-use plenary_rpc::{fault::Fault, view::ViewError};
+use plenary_rpc::{fault::Fault, reason::Reason, view::ViewError};
 use thiserror::Error;
 
 use crate::page::format::capital;
@@ -76,6 +76,12 @@ impl PageError {
         if let Self::Refused(error) = self {
             return format!("{}.", capital(&error.remedy));
         }
+        // No node hands it out, however often it is asked.
+        if let Self::Fault(fault) = self
+            && fault.data.reason == Reason::DOSSIER_TOO_LARGE.as_str()
+        {
+            return format!("{}.", capital(&fault.data.remedy));
+        }
         match self.status() {
             StatusCode::FORBIDDEN => "Nothing was done. Sign in, and open the form again.",
             StatusCode::NOT_FOUND => "Look for it in the lists above, or check the address for a letter too many.",
@@ -111,4 +117,15 @@ impl From<OfficeError> for PageError {
 /// What the node has refused, for the person who can mend it.
 pub(crate) fn told(fault: Fault) -> InputError {
     InputError::new(fault.data.message, fault.data.remedy)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nobody_is_told_to_wait_for_a_dossier_that_is_too_large() {
+        assert!(PageError::from(ViewError::NotCosigned).remedy().starts_with("Reload the page"));
+        assert!(PageError::from(ViewError::TooLarge(1)).remedy().ends_with("plenary verify ledger."));
+    }
 }
