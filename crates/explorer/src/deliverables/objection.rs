@@ -81,7 +81,7 @@ pub(crate) fn answered(answers: u64) -> String {
 /// the visitor's before others, and then the overruled ones.
 pub(crate) fn shown<'a>(deliverable: &'a Deliverable, request: &PageRequest<'_>) -> Vec<&'a ObjectionLine> {
     portion::foremost(&deliverable.objections, limits::CAVEATS_SHOWN, |it| {
-        let stands = is_open(it) || (is_upheld(it) && it.standing != "withdrawn");
+        let stands = is_open(it) || is_upheld(it);
         (stands, stands && request.offices.speaks_for(&it.by), is_overruled(it))
     })
 }

@@ -159,3 +159,27 @@ fn redact<'a>(texts: &mut [Text<'a>], redaction: &'a Record, after: Digest) {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use plenary_core::Moment;
+
+    use super::*;
+
+    #[test]
+    fn long_versions_leave_room_for_fewer_but_for_two_at_least() {
+        let version = |taken: usize| Version {
+            title: String::new(),
+            time: Time(Moment::LAST),
+            record: Hash(Digest::ZERO),
+            files: Vec::new(),
+            taken: (0..taken).map(|_| Link { label: String::new(), path: String::new() }).collect(),
+            manifest: None,
+            is_redacted: false,
+        };
+        for (taken, shown) in [(0, 10), (64, 8), (400, 2)] {
+            let Versions { items, earlier } = Versions::latest((0..10).map(|_| version(taken)).collect());
+            assert_eq!((items.len(), earlier), (shown, 10 - shown), "{taken}");
+        }
+    }
+}

@@ -385,6 +385,7 @@ async fn the_board_and_what_waits_go_on_from_page_to_page() {
         2017-06-07 meeting.announce tsb
         2017-10-17T07:30:00Z meeting.open chair
         400 times 2017-10-18 action.open chair {title} role=secretariat
+        150 times 2017-10-19 meeting.announce tsb meeting=E% starts=2018-05-28 ends=2018-05-30
         450 times 2017-12-01 workitem.adopt chair number=TR% {title} editors=list:"
     ));
     let (router, secretariat) = (open(&case.node), Member::sign_in(&case.node, "tsb").unwrap());
@@ -394,7 +395,8 @@ async fn the_board_and_what_waits_go_on_from_page_to_page() {
     assert_eq!(below(&parts(&router, "/").await, "/actions/M1").len(), 400);
     let own = parts_by(async |path: &str| secretariat.page(path, None).await, "/me").await;
     assert_eq!(below(&own, "/actions/M1").len(), 400);
-    assert!(own.iter().all(|part| !part.text.contains("Nothing.")));
+    // The last part has meetings alone, and must not say that nothing waits.
+    assert!(own.last().is_some_and(|part| part.text.contains("Meeting E") && !part.text.contains("Waits for you")));
     // Who follows a link from before most of them were closed still gets the last ones.
     assert!(get(&router, "/?cursor=480").await.body.contains("M1-A400"));
 }
